@@ -1,6 +1,7 @@
 package account
 
 import (
+	"context"
 	"slices"
 	"time"
 
@@ -138,4 +139,17 @@ func (c Caller) Actor() string {
 		return string(c.Kind)
 	}
 	return string(c.Kind) + ":" + c.ID
+}
+
+type callerKey struct{}
+
+// WithCaller returns a context in which CallerOf returns who.
+func WithCaller(ctx context.Context, who Caller) context.Context {
+	return context.WithValue(ctx, callerKey{}, who)
+}
+
+// CallerOf returns who makes the request of ctx. Its zero value means nobody.
+func CallerOf(ctx context.Context) Caller {
+	who, _ := ctx.Value(callerKey{}).(Caller)
+	return who
 }

@@ -39,7 +39,7 @@ func (s *Server) protectFor(r rest.Route, authenticate authenticator) rest.Handl
 				return err
 			}
 		}
-		ctx := WithCaller(req.Context(), who)
+		ctx := account.WithCaller(req.Context(), who)
 		if r.Stream && who.Kind != account.Admin {
 			var done func()
 			ctx, done = s.whileAllowed(ctx, r, req, authenticate)
@@ -144,24 +144,11 @@ const studio = "admin"
 // testStudio is the creator of the videos that were made with test keys.
 const testStudio = "test"
 
-type callerKey struct{}
-
-// WithCaller returns a context in which Caller returns who.
-func WithCaller(ctx context.Context, who account.Caller) context.Context {
-	return context.WithValue(ctx, callerKey{}, who)
-}
-
-// Caller returns who makes the request of ctx. Its zero value means nobody.
-func Caller(ctx context.Context) account.Caller {
-	who, _ := ctx.Value(callerKey{}).(account.Caller)
-	return who
-}
-
 // Creator returns the creator for whom the caller of ctx acts. All members and keys of an origin
 // act for the same one. Test keys have their own, and so has each upload link, which finds only its
 // own upload. It is meant for upload.Config.Creator.
 func Creator(ctx context.Context) string {
-	switch who := Caller(ctx); {
+	switch who := account.CallerOf(ctx); {
 	case who.Kind == "":
 		return ""
 	case who.Kind == account.Link:

@@ -3,8 +3,8 @@ package api
 import (
 	"net/http"
 
-	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/origin/account"
+	"github.com/streamgate/streamgate/origin/rest"
 )
 
 // cookieName is the name of the studio's cookie. Browsers accept __Host- only for this host, over
@@ -19,7 +19,7 @@ func sessionCookie(value string) *http.Cookie {
 // byCookie finds the caller by the cookie, and renews the cookie while it is in use. w is nil if the
 // response has begun.
 func (s *Server) byCookie(w http.ResponseWriter, r *http.Request) (account.Caller, error) {
-	if err := refuseForeignPage(r); err != nil {
+	if err := rest.RefuseForeignPage(r); err != nil {
 		return account.Caller{}, err
 	}
 	c, err := r.Cookie(cookieName)
@@ -31,15 +31,4 @@ func (s *Server) byCookie(w http.ResponseWriter, r *http.Request) (account.Calle
 		http.SetCookie(w, sessionCookie(c.Value))
 	}
 	return who, err
-}
-
-// refuseForeignPage refuses requests that pages of other sites, or of other hosts of this site, make
-// in the name of somebody who is signed in here.
-func refuseForeignPage(r *http.Request) error {
-	var writes http.CrossOriginProtection // compares Sec-Fetch-Site, or Origin with Host; reads always pass
-	site := r.Header.Get("Sec-Fetch-Site")
-	if writes.Check(r) == nil && (site == "" || site == "same-origin" || site == "none") {
-		return nil
-	}
-	return fault.New("origin/api.refuseForeignPage", fault.Forbidden, "a page of another site made this request: the studio's cookie only works for pages of %s", r.Host)
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/account"
 )
 
 // checkTestVideo returns NotFound unless the video was made with a test key.
@@ -23,7 +24,7 @@ func (s *Server) checkTestVideo(ctx context.Context, id model.VideoID) error {
 // name test chains.
 func (s *Server) parseGate(ctx context.Context, raw json.RawMessage) (json.RawMessage, error) {
 	gate, err := s.cfg.ReadGate(raw)
-	if err != nil || !Caller(ctx).Test || s.cfg.CheckTestGate == nil {
+	if err != nil || !account.CallerOf(ctx).Test || s.cfg.CheckTestGate == nil {
 		return gate, err
 	}
 	return gate, s.cfg.CheckTestGate(gate)
@@ -46,7 +47,7 @@ func (s *Server) checkTestOffer(ctx context.Context, id model.VideoID, sales []m
 
 // creatorFilter returns the creator whose videos the caller may list, "" for all.
 func creatorFilter(ctx context.Context) string {
-	if Caller(ctx).Test {
+	if account.CallerOf(ctx).Test {
 		return testStudio
 	}
 	return ""

@@ -26,7 +26,7 @@ type Inbox interface {
 
 // listArchives answers GET /v1/archives with the creator's uploaded archives and the state of their import.
 func (s *Server) listArchives(w http.ResponseWriter, r *http.Request) error {
-	size, token, err := pageQuery(r)
+	size, token, err := rest.PageQuery(r)
 	if err != nil {
 		return err
 	}
@@ -34,11 +34,11 @@ func (s *Server) listArchives(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	page, next, err := pageOf(all, size, token, func(a archive.Upload) string { return a.Upload })
+	page, next, err := rest.PageOf(all, size, token, func(a archive.Upload) string { return a.Upload })
 	if err != nil {
 		return err
 	}
-	return sendList(w, "archives", page, next)
+	return rest.SendList(w, "archives", page, next)
 }
 
 // getArchive answers GET /v1/archives/{archive}.

@@ -10,7 +10,7 @@ import (
 func TestTestKeysLeaveExportsToTheTeam(t *testing.T) {
 	s := &Server{archives: make(chan struct{}, maxArchives)}
 	for _, who := range []account.Caller{{Kind: account.Key, Test: true}, account.AdminCaller()} {
-		ctx := WithCaller(t.Context(), who)
+		ctx := account.WithCaller(t.Context(), who)
 		for range maxArchives / 2 {
 			if _, err := s.acquireArchiveSlot(ctx); err != nil {
 				t.Fatalf("%s: %v", who, err)

@@ -49,7 +49,7 @@ func (s *Server) connectCards(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	if a := s.Cards.Status().Account; a != nil {
-		noteDetail(r, map[string]string{"account": a.Name, "live": strconv.FormatBool(a.Live)})
+		rest.NoteDetail(r, map[string]string{"account": a.Name, "live": strconv.FormatBool(a.Live)})
 	}
 	return s.getCards(w, r)
 }
@@ -67,7 +67,7 @@ func (s *Server) disconnectCards(w http.ResponseWriter, r *http.Request) error {
 			return err
 		}
 	}
-	return noContent(w, nil)
+	return rest.NoContent(w, nil)
 }
 
 // reviewMembers has the subscription of a pass ended that was just taken back.
@@ -80,8 +80,8 @@ func (s *Server) reviewMembers() {
 // listCardOrders answers GET /v1/card_orders?pass=&state=&token_id=.
 func (s *Server) listCardOrders(w http.ResponseWriter, r *http.Request) error {
 	query := r.URL.Query()
-	size, token, err := pageQuery(r, "pass", "state", "token_id")
-	pass, bad := optionalWallet("pass", query.Get("pass"))
+	size, token, err := rest.PageQuery(r, "pass", "state", "token_id")
+	pass, bad := rest.OptionalWallet("pass", query.Get("pass"))
 	if err = cmp.Or(err, bad); err != nil {
 		return err
 	}
@@ -93,11 +93,11 @@ func (s *Server) listCardOrders(w http.ResponseWriter, r *http.Request) error {
 	if s.Cards != nil {
 		all = s.Cards.Orders(cards.Filter{Contract: pass, State: state, Token: query.Get("token_id")})
 	}
-	page, next, err := pageOf(all, size, token, func(o cards.Order) string { return fmt.Sprint(math.MaxInt64-o.CreatedAt.Unix(), o.ID) })
+	page, next, err := rest.PageOf(all, size, token, func(o cards.Order) string { return fmt.Sprint(math.MaxInt64-o.CreatedAt.Unix(), o.ID) })
 	if err != nil {
 		return err
 	}
-	return sendListWith(w, "card_orders", page, next, map[string]any{"total": len(all)})
+	return rest.SendListWith(w, "card_orders", page, next, map[string]any{"total": len(all)})
 }
 
 // changeCardOrder answers POST /v1/card_orders/{order}:refund and :settle.
@@ -110,7 +110,7 @@ func (s *Server) changeCardOrder(change func(*cards.Service, context.Context, st
 		if err != nil {
 			return err
 		}
-		noteDetail(r, map[string]string{"contract": o.Contract.String(), "token_id": o.Token, "amount": o.Amount.String()})
+		rest.NoteDetail(r, map[string]string{"contract": o.Contract.String(), "token_id": o.Token, "amount": o.Amount.String()})
 		return rest.Send(w, http.StatusOK, o)
 	}
 }

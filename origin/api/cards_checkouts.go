@@ -123,5 +123,5 @@ func (s *Server) takeStripeEvent(w http.ResponseWriter, r *http.Request) error {
 	if err = cmp.Or(s.sellsByCard(), err); err != nil {
 		return err
 	}
-	return noContent(w, s.Cards.Webhook(r.Header.Get("Stripe-Signature"), body))
+	return rest.NoContent(w, s.Cards.Webhook(r.Header.Get("Stripe-Signature"), body))
 }

@@ -79,7 +79,7 @@ func (s *Server) sellByCard(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	noteDetail(r, map[string]string{"contract": c.Contract.String(), "price": price.String(), "every": in.Every})
+	rest.NoteDetail(r, map[string]string{"contract": c.Contract.String(), "price": price.String(), "every": in.Every})
 	out := struct {
 		cards.SaleFigures
 		ReplacedURL string `json:"replaced_url,omitempty"`
@@ -96,12 +96,12 @@ func (s *Server) endCardSale(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	noteDetail(r, map[string]string{"contract": c.Contract.String()})
+	rest.NoteDetail(r, map[string]string{"contract": c.Contract.String()})
 	if err := s.Cards.EndSale(c.Contract, r.PathValue("sale")); err != nil {
 		return err
 	}
 	_, err = s.offerByCard(r.Context(), c, false)
-	return noContent(w, err)
+	return rest.NoContent(w, err)
 }
 
 // offerByCard makes the link of a pass's offer lead to its lowest price, or removes the link with the last sale. Only with

@@ -7,7 +7,9 @@ import (
 	"slices"
 
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/catalog"
+	"github.com/streamgate/streamgate/origin/rest"
 )
 
 // ChainReport is what the watchers report for a list of chains.
@@ -114,13 +116,13 @@ func (s *Server) chains(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	if Caller(r.Context()).Test && s.cfg.IsTestChain != nil {
+	if account.CallerOf(r.Context()).Test && s.cfg.IsTestChain != nil {
 		all = slices.DeleteFunc(all, func(c Chain) bool { return !s.cfg.IsTestChain(c.ID) })
 	}
 	for i, c := range all {
-		all[i].Nodes, all[i].Watchers = listed(c.Nodes), listed(c.Watchers)
+		all[i].Nodes, all[i].Watchers = rest.Listed(c.Nodes), rest.Listed(c.Watchers)
 	}
-	return listWith(w, r, "chains", all, func(c Chain) string { return fmt.Sprintf("%020d", c.ID) }, map[string]any{"missing": names(silent(all))})
+	return rest.ListWith(w, r, "chains", all, func(c Chain) string { return fmt.Sprintf("%020d", c.ID) }, map[string]any{"missing": names(silent(all))})
 }
 
 // silent returns the watchers that did not answer.
@@ -141,5 +143,5 @@ func (s *Server) contracts(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return listOf(w, r, "contracts", all, func(c Contract) string { return fmt.Sprintf("%020d/%s", c.Chain, c.Contract) })
+	return rest.ListOf(w, r, "contracts", all, func(c Contract) string { return fmt.Sprintf("%020d/%s", c.Chain, c.Contract) })
 }

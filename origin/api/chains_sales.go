@@ -60,7 +60,7 @@ func defaultTerms() saleTerms { return saleTerms{PriceWei: "0"} }
 // termsOf completes a request for a sale on a chain. collectionLasts is how long passes are valid unless it says
 // otherwise.
 func (s *Server) termsOf(ctx context.Context, chain model.ChainID, t saleTerms, collectionLasts int64) (passes.Terms, error) {
-	creator, err := optionalWallet("/creator", t.Creator)
+	creator, err := rest.OptionalWallet("/creator", t.Creator)
 	if err != nil {
 		return passes.Terms{}, err
 	}
@@ -121,7 +121,7 @@ func (s *Server) prepareSale(w http.ResponseWriter, r *http.Request) error {
 	}
 	sale := NewSale{Chain: in.Chain, Key: saleKey(r)}
 	if sale.Pass, err = evm.ParseAddress(in.Pass); err != nil {
-		return below("/pass", err)
+		return rest.Below("/pass", err)
 	}
 	if sale.Terms, err = s.termsOf(r.Context(), in.Chain, in.saleTerms, 0); err != nil {
 		return err

@@ -37,7 +37,7 @@ func bodyOf(b model.BlockRef) blockBody {
 func indexQuery(r *http.Request, list string, params ...string) (model.IndexQuery, error) {
 	const op = "origin/api.indexQuery"
 	q := model.IndexQuery{List: list}
-	size, page, err := pageQuery(r, append(params, "chain", "block")...)
+	size, page, err := rest.PageQuery(r, append(params, "chain", "block")...)
 	if err != nil {
 		return q, err
 	}
@@ -113,7 +113,7 @@ func (s *Server) holders(w http.ResponseWriter, r *http.Request) error {
 func (s *Server) holderHistory(w http.ResponseWriter, r *http.Request) error {
 	q, err := indexQuery(r, model.ListHistory)
 	if err == nil {
-		q.Wallet, err = walletOf("wallet", r.PathValue("wallet"))
+		q.Wallet, err = rest.WalletOf("wallet", r.PathValue("wallet"))
 	}
 	if err != nil {
 		return err
@@ -137,7 +137,7 @@ func (s *Server) transfers(w http.ResponseWriter, r *http.Request) error {
 func (s *Server) tokens(w http.ResponseWriter, r *http.Request) error {
 	q, err := indexQuery(r, model.ListTokens, "contract", "owner")
 	if owner := r.URL.Query().Get("owner"); err == nil && owner != "" {
-		q.Wallet, err = walletOf("owner", owner)
+		q.Wallet, err = rest.WalletOf("owner", owner)
 	}
 	if err != nil {
 		return err

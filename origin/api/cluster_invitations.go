@@ -60,7 +60,7 @@ func joinNames[T ~string](names []T) string {
 }
 
 func noteNodeInvitation(r *http.Request, i NodeInvitation) {
-	noteDetail(r, map[string]string{"invitation": i.ID, "roles": joinNames(i.Roles), "reusable": strconv.FormatBool(i.Reusable)})
+	rest.NoteDetail(r, map[string]string{"invitation": i.ID, "roles": joinNames(i.Roles), "reusable": strconv.FormatBool(i.Reusable)})
 }
 
 // NodeInvite says what a new invitation allows.
@@ -90,7 +90,7 @@ func (s *Server) inviteNode(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	who, scopes := Caller(r.Context()), ToInviteNode(in.Roles).Scopes
+	who, scopes := account.CallerOf(r.Context()), ToInviteNode(in.Roles).Scopes
 	if slices.ContainsFunc(scopes, func(scope string) bool { return !who.May(scope) }) {
 		return fault.At(op, fault.Forbidden, "/roles", "an origin holds all keys and accounts, so only an owner, or a key with all scopes, can invite one")
 	}
@@ -117,7 +117,7 @@ func (s *Server) nodeInvitations(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return listOf(w, r, "node_invitations", all, func(i NodeInvitation) string { return i.CreatedAt.UTC().Format(time.RFC3339) + i.ID })
+	return rest.ListOf(w, r, "node_invitations", all, func(i NodeInvitation) string { return i.CreatedAt.UTC().Format(time.RFC3339) + i.ID })
 }
 
 // revokeNodeInvitation answers DELETE /v1/node_invitations/{invitation}.

@@ -4,6 +4,7 @@ import (
 	"net/http"
 
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/rest"
 )
 
 // Job is the processing of one video.
@@ -33,5 +34,5 @@ func (s *Server) jobs(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return listOf(w, r, "jobs", all, func(j Job) string { return string(j.Video) })
+	return rest.ListOf(w, r, "jobs", all, func(j Job) string { return string(j.Video) })
 }

@@ -57,10 +57,10 @@ type Location struct {
 // MarshalJSON writes empty lists as [].
 func (n NodeFacts) MarshalJSON() ([]byte, error) {
 	type fields NodeFacts // without methods
-	n.Roles, n.Chains = listed(n.Roles), listed(n.Chains)
+	n.Roles, n.Chains = rest.Listed(n.Roles), rest.Listed(n.Chains)
 	if n.Status != nil {
 		status := *n.Status
-		status.Chains = listed(status.Chains)
+		status.Chains = rest.Listed(status.Chains)
 		n.Status = &status
 	}
 	return json.Marshal(fields(n))
@@ -84,7 +84,7 @@ func (s *Server) nodes(w http.ResponseWriter, r *http.Request) error {
 	_, err = s.Cluster.Invitations(r.Context())
 	canInvite := err == nil || fault.KindOf(err) != fault.Unsupported
 	about := map[string]any{"can_invite": canInvite, "region_losses": model.RegionLosses(running)}
-	return listWith(w, r, "nodes", all, func(n NodeFacts) string { return string(n.Name) }, about)
+	return rest.ListWith(w, r, "nodes", all, func(n NodeFacts) string { return string(n.Name) }, about)
 }
 
 // node answers GET /v1/nodes/{node}.

@@ -11,6 +11,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/duration"
 	"github.com/streamgate/streamgate/internal/textfile"
+	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/rest"
 )
 
@@ -98,13 +99,13 @@ type StagedRelease struct {
 
 // releases answers GET /v1/releases.
 func (s *Server) releases(w http.ResponseWriter, r *http.Request) error {
-	return listOf(w, r, "releases", s.Cluster.Rollouts().Releases(r.Context()), func(n NodeReleases) string { return string(n.Node) })
+	return rest.ListOf(w, r, "releases", s.Cluster.Rollouts().Releases(r.Context()), func(n NodeReleases) string { return string(n.Node) })
 }
 
 // rollouts answers GET /v1/rollouts, newest first.
 func (s *Server) rollouts(w http.ResponseWriter, r *http.Request) error {
 	descending := func(digit rune) rune { return '0' + '9' - digit }
-	return listOf(w, r, "rollouts", s.Cluster.Rollouts().History(), func(o Rollout) string { return strings.Map(descending, fmt.Sprintf("%020s", o.ID)) })
+	return rest.ListOf(w, r, "rollouts", s.Cluster.Rollouts().History(), func(o Rollout) string { return strings.Map(descending, fmt.Sprintf("%020s", o.ID)) })
 }
 
 // rollout answers GET /v1/rollouts/{rollout}.
@@ -148,7 +149,7 @@ func (s *Server) startRollout(w http.ResponseWriter, r *http.Request) error {
 
 // undoRollout answers POST /v1/rollouts/{rollout}:undo.
 func (s *Server) undoRollout(w http.ResponseWriter, r *http.Request) error {
-	out, err := s.Cluster.Rollouts().Undo(r.PathValue("rollout"), Caller(r.Context()).Actor())
+	out, err := s.Cluster.Rollouts().Undo(r.PathValue("rollout"), account.CallerOf(r.Context()).Actor())
 	return sendRollout(w, r, http.StatusOK, out, err)
 }
 
@@ -163,7 +164,7 @@ func sendRollout(w http.ResponseWriter, r *http.Request, status int, out Rollout
 	if err != nil {
 		return err
 	}
-	noteDetail(r, map[string]string{"rollout": out.ID, "version": out.Version, "strategy": out.Strategy})
+	rest.NoteDetail(r, map[string]string{"rollout": out.ID, "version": out.Version, "strategy": out.Strategy})
 	return rest.Send(w, status, out)
 }
 

@@ -34,7 +34,7 @@ const streamBatch = 100
 
 // listEvents answers GET /v1/events with a page, newest first, or with a stream of server-sent events.
 func (s *Server) listEvents(w http.ResponseWriter, r *http.Request) error {
-	size, token, err := pageQuery(r, "type", "video", "wallet", "since")
+	size, token, err := rest.PageQuery(r, "type", "video", "wallet", "since")
 	if err != nil {
 		return err
 	}
@@ -51,7 +51,7 @@ func (s *Server) listEvents(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return sendList(w, "events", page.Events, page.Next)
+	return rest.SendList(w, "events", page.Events, page.Next)
 }
 
 // eventQuery reads the filters. Since is a time, or the id of an event.

@@ -20,7 +20,7 @@ type Activity interface {
 
 // activity answers GET /v1/activity?video=&hours=.
 func (s *Server) activity(w http.ResponseWriter, r *http.Request) error {
-	hours, err := numberIn(r, "hours", activity.MaxHours, activity.MaxHours, "video")
+	hours, err := rest.NumberIn(r, "hours", activity.MaxHours, activity.MaxHours, "video")
 	if err != nil {
 		return err
 	}

@@ -29,11 +29,11 @@ type Auditor interface {
 // audit answers GET /v1/audit?video=&action=&wallet=, newest first. Only callers with sessions:read see who watched.
 func (s *Server) audit(w http.ResponseWriter, r *http.Request) error {
 	const op = "origin/api.audit"
-	size, token, err := pageQuery(r, "video", "action", "wallet")
+	size, token, err := rest.PageQuery(r, "video", "action", "wallet")
 	if err != nil {
 		return err
 	}
-	in, who := r.URL.Query(), Caller(r.Context())
+	in, who := r.URL.Query(), account.CallerOf(r.Context())
 	q := catalog.LineQuery{PageSize: size, PageToken: token, Video: model.VideoID(in.Get("video")), Action: in.Get("action")}
 	if text := in.Get("wallet"); text != "" {
 		if !who.May(account.SessionsRead) {
@@ -52,7 +52,7 @@ func (s *Server) audit(w http.ResponseWriter, r *http.Request) error {
 			page.Lines[i] = l.WithoutViewer()
 		}
 	}
-	return sendList(w, "lines", page.Lines, page.Next)
+	return rest.SendList(w, "lines", page.Lines, page.Next)
 }
 
 // audited writes an audit line for a request, whether it succeeds or not.
@@ -73,7 +73,7 @@ func (s *Server) audited(action string, h rest.Handler) rest.Handler {
 			n.written = err == nil
 			return err
 		}
-		err := h(rec, r.WithContext(context.WithValue(r.Context(), notesKey{}, n)))
+		err := h(rec, r.WithContext(context.WithValue(rest.WithDetail(r.Context(), &n.detail), notesKey{}, n)))
 		outcome := "done"
 		switch {
 		case n.written:
@@ -114,7 +114,7 @@ type notes struct {
 
 // line returns the audit line of a request, without action and outcome.
 func (n *notes) line(r *http.Request, answer http.Header) catalog.Line {
-	who := Caller(r.Context())
+	who := account.CallerOf(r.Context())
 	line := catalog.Line{Actor: who.Actor(), Name: who.Name, Request: obs.RequestID(r.Context()),
 		Video: firstOf(n.video, r.PathValue("video"), answer.Get(upload.VideoHeader))}
 	if node := r.PathValue("node"); node != "" {
@@ -130,13 +130,6 @@ func (n *notes) line(r *http.Request, answer http.Header) catalog.Line {
 func noteVideo(r *http.Request, id model.VideoID) {
 	if n, ok := r.Context().Value(notesKey{}).(*notes); ok {
 		n.video = id
-	}
-}
-
-// noteDetail sets the detail of the request's audit line.
-func noteDetail(r *http.Request, detail map[string]string) {
-	if n, ok := r.Context().Value(notesKey{}).(*notes); ok {
-		n.detail = detail
 	}
 }
 

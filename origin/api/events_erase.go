@@ -74,7 +74,7 @@ func (s *Server) eraseEvents(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	noteDetail(r, map[string]string{"events": strconv.Itoa(done.Events), "audit_lines": strconv.Itoa(done.AuditLines), "viewer_links": strconv.Itoa(done.ViewerLinks)})
+	rest.NoteDetail(r, map[string]string{"events": strconv.Itoa(done.Events), "audit_lines": strconv.Itoa(done.AuditLines), "viewer_links": strconv.Itoa(done.ViewerLinks)})
 	return rest.Send(w, http.StatusOK, done)
 }
 

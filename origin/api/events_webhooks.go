@@ -52,7 +52,7 @@ func mayReadEvents(who account.Caller, h webhook.Webhook) error {
 
 // webhookAuthor returns the caller as the author of a change.
 func webhookAuthor(r *http.Request) webhook.Author {
-	who := Caller(r.Context())
+	who := account.CallerOf(r.Context())
 	return webhook.Author{Actor: who.Actor(), ExpiresAt: who.ExpiresAt, Allow: func(was, next webhook.Webhook) error {
 		noteWebhook(r, next)
 		if was.URL != "" {
@@ -75,7 +75,7 @@ func noteWebhook(r *http.Request, h webhook.Webhook) {
 	if u, err := url.Parse(h.URL); err == nil {
 		detail["url"] = (&url.URL{Scheme: u.Scheme, Host: u.Host, Path: u.Path}).String()
 	}
-	noteDetail(r, detail)
+	rest.NoteDetail(r, detail)
 }
 
 // readableWebhook returns the id of the request's webhook if the caller may read its events.
@@ -85,7 +85,7 @@ func (s *Server) readableWebhook(r *http.Request) (string, error) {
 		return "", err
 	}
 	noteWebhook(r, h)
-	return h.ID, mayReadEvents(Caller(r.Context()), h)
+	return h.ID, mayReadEvents(account.CallerOf(r.Context()), h)
 }
 
 // createWebhook answers POST /v1/webhooks.
@@ -107,7 +107,7 @@ func (s *Server) createWebhook(w http.ResponseWriter, r *http.Request) error {
 func (s *Server) rotateWebhookSecret(w http.ResponseWriter, r *http.Request) error {
 	id, err := s.readableWebhook(r)
 	if err == nil {
-		err = Caller(r.Context()).MayAdmit("", account.PeopleWrite) // the secret lets its holder forge events
+		err = account.CallerOf(r.Context()).MayAdmit("", account.PeopleWrite) // the secret lets its holder forge events
 	}
 	if err != nil {
 		return err
@@ -130,7 +130,7 @@ func (s *Server) rotateWebhookSecret(w http.ResponseWriter, r *http.Request) err
 }
 
 func (s *Server) webhooks(w http.ResponseWriter, r *http.Request) error {
-	return listOf(w, r, "webhooks", s.Webhooks.List(), func(h webhook.Webhook) string { return h.ID })
+	return rest.ListOf(w, r, "webhooks", s.Webhooks.List(), func(h webhook.Webhook) string { return h.ID })
 }
 
 func (s *Server) webhook(w http.ResponseWriter, r *http.Request) error {
@@ -158,12 +158,12 @@ func (s *Server) deleteWebhook(w http.ResponseWriter, r *http.Request) error {
 	if h, err := s.Webhooks.Get(r.PathValue("webhook")); err == nil {
 		noteWebhook(r, h)
 	}
-	return noContent(w, s.Webhooks.Delete(r.PathValue("webhook")))
+	return rest.NoContent(w, s.Webhooks.Delete(r.PathValue("webhook")))
 }
 
 // deliveries answers GET /v1/webhooks/{webhook}/deliveries, the newest events first.
 func (s *Server) deliveries(w http.ResponseWriter, r *http.Request) error {
-	size, token, err := pageQuery(r)
+	size, token, err := rest.PageQuery(r)
 	if err != nil {
 		return err
 	}
@@ -175,7 +175,7 @@ func (s *Server) deliveries(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return sendList(w, "deliveries", page, next)
+	return rest.SendList(w, "deliveries", page, next)
 }
 
 func (s *Server) resendDelivery(w http.ResponseWriter, r *http.Request) error {

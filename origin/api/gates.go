@@ -7,14 +7,9 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/rest"
 )
-
-// warning tells a creator about a problem that did not stop the request.
-type warning struct {
-	Field  string `json:"field"` // JSON pointer into the body
-	Detail string `json:"detail"`
-}
 
 // getGate answers GET /v1/videos/{video}/gate with the gate as the creator set it.
 func (s *Server) getGate(w http.ResponseWriter, r *http.Request) error {
@@ -69,7 +64,7 @@ func (s *Server) putGate(w http.ResponseWriter, r *http.Request) error {
 // readGate returns a gate in the form in which it is stored. It rejects malformed gates and gates
 // in which a watcher finds a fault. If no watcher can reach a chain, it accepts the gate with a
 // warning, so that creators can work during an outage of a chain.
-func (s *Server) readGate(ctx context.Context, raw json.RawMessage) (json.RawMessage, []warning, error) {
+func (s *Server) readGate(ctx context.Context, raw json.RawMessage) (json.RawMessage, []rest.Warning, error) {
 	const op = "origin/api.readGate"
 	gate, err := s.parseGate(ctx, raw)
 	if err != nil {
@@ -77,7 +72,7 @@ func (s *Server) readGate(ctx context.Context, raw json.RawMessage) (json.RawMes
 	}
 	faults, err := s.Cluster.CheckGate(ctx, gate)
 	if err != nil {
-		return gate, []warning{{Detail: "the contracts were not checked because no watcher could read them (" + fault.Public(err) +
+		return gate, []rest.Warning{{Detail: "the contracts were not checked because no watcher could read them (" + fault.Public(err) +
 			"): test the gate with a wallet that should pass: POST /v1/gates:explain"}}, nil
 	}
 	if len(faults) > 0 {
@@ -87,12 +82,12 @@ func (s *Server) readGate(ctx context.Context, raw json.RawMessage) (json.RawMes
 }
 
 // readGateField is readGate for the member gate of a request body.
-func (s *Server) readGateField(ctx context.Context, raw json.RawMessage) (json.RawMessage, []warning, error) {
+func (s *Server) readGateField(ctx context.Context, raw json.RawMessage) (json.RawMessage, []rest.Warning, error) {
 	gate, warnings, err := s.readGate(ctx, raw)
 	for i := range warnings {
 		warnings[i].Field = "/gate" + warnings[i].Field
 	}
-	return gate, warnings, below("/gate", err)
+	return gate, warnings, rest.Below("/gate", err)
 }
 
 // gateIn checks and returns the gate in a request body, or returns the gate of the video that the
@@ -103,32 +98,24 @@ func (s *Server) gateIn(r *http.Request, gate json.RawMessage, video model.Video
 	}
 	if gate != nil {
 		read, err := s.parseGate(r.Context(), gate)
-		return read, below("/gate", err)
+		return read, rest.Below("/gate", err)
 	}
 	return s.gateOf(r, video)
 }
 
 // gateOf returns the gate of a video, Conflict if it has none.
 func (s *Server) gateOf(r *http.Request, id model.VideoID) (json.RawMessage, error) {
-	if Caller(r.Context()).Test {
+	if account.CallerOf(r.Context()).Test {
 		if err := s.checkTestVideo(r.Context(), id); err != nil {
-			return nil, below("/video", err)
+			return nil, rest.Below("/video", err)
 		}
 	}
 	v, err := s.Videos.Get(r.Context(), id)
 	if err != nil {
-		return nil, below("/video", err)
+		return nil, rest.Below("/video", err)
 	}
 	if len(v.Gate) == 0 {
 		return nil, fault.At("origin/api.gateOf", fault.Conflict, "/video", "the video has no gate")
 	}
 	return v.Gate, nil
-}
-
-// below puts a prefix before the JSON pointer of a fault in a part of the request body.
-func below(prefix string, err error) error {
-	if err == nil {
-		return nil
-	}
-	return &fault.Error{Op: "origin/api" + prefix, Kind: fault.KindOf(err), Field: prefix + fault.FieldOf(err), Err: err}
 }

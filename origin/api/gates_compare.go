@@ -53,13 +53,13 @@ func (s *Server) compareGate(w http.ResponseWriter, r *http.Request) error {
 	for _, id := range in.Videos {
 		v, err := s.Videos.Get(r.Context(), id)
 		if err != nil {
-			return below("/videos", err)
+			return rest.Below("/videos", err)
 		}
 		count(v)
 	}
 	if in.Series != "" {
 		if err := s.eachInSeries(r.Context(), in.Series, count); err != nil {
-			return below("/series", err)
+			return rest.Below("/series", err)
 		}
 	}
 	return rest.Send(w, http.StatusOK, out)

@@ -3,17 +3,11 @@ package api
 import (
 	"encoding/json"
 	"net/http"
-	"strconv"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/origin/rest"
 )
-
-// maxWallets is the limit of wallets in one estimate or decision.
-const maxWallets = 1_000
 
 // walletVerdict is a gate's answer for one of many wallets.
 type walletVerdict struct {
@@ -38,7 +32,7 @@ func (s *Server) decideMany(w http.ResponseWriter, r *http.Request) error {
 	if err := rest.ReadJSON(w, r, &in); err != nil {
 		return err
 	}
-	wallets, err := walletsOf(in.Wallets)
+	wallets, err := rest.WalletsOf(in.Wallets)
 	if err != nil {
 		return err
 	}
@@ -83,7 +77,7 @@ func (s *Server) estimate(w http.ResponseWriter, r *http.Request) error {
 	if err := rest.ReadJSON(w, r, &in); err != nil {
 		return err
 	}
-	wallets, err := walletsOf(in.Wallets)
+	wallets, err := rest.WalletsOf(in.Wallets)
 	if err != nil {
 		return err
 	}
@@ -103,27 +97,4 @@ func (s *Server) estimate(w http.ResponseWriter, r *http.Request) error {
 		body = append(body, bodyOf(b))
 	}
 	return rest.Send(w, http.StatusOK, map[string]any{"guesses": guesses, "blocks": body})
-}
-
-// walletsOf reads the wallets of a request body.
-func walletsOf(list []string) (out []model.Wallet, err error) {
-	if n := len(list); n == 0 || n > maxWallets {
-		return nil, fault.At("origin/api.walletsOf", fault.Invalid, "/wallets", "%d wallets, want 1 to %d", n, maxWallets)
-	}
-	out = make([]model.Wallet, len(list))
-	for i, s := range list {
-		if out[i], err = walletOf("/wallets/"+strconv.Itoa(i), s); err != nil {
-			return nil, err
-		}
-	}
-	return out, nil
-}
-
-// walletOf reads a wallet address from the path, a parameter or the body.
-func walletOf(field, s string) (model.Wallet, error) {
-	w, err := evm.ParseAddress(s)
-	if err != nil {
-		return w, fault.At("origin/api.walletOf", fault.Invalid, field, "%s", fault.Detail(err))
-	}
-	return w, nil
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/passes"
@@ -58,7 +59,7 @@ func (s *Server) whoPays() error {
 
 // passRequest returns the {contract} of a request that needs the operator's key. It reads the body unless in is nil.
 func (s *Server) passRequest(w http.ResponseWriter, r *http.Request, in any) (model.Address, error) {
-	contract, err := walletOf("contract", r.PathValue("contract"))
+	contract, err := rest.WalletOf("contract", r.PathValue("contract"))
 	if err = cmp.Or(s.whoPays(), err); err == nil && in != nil {
 		err = rest.ReadJSON(w, r, in)
 	}
@@ -67,7 +68,7 @@ func (s *Server) passRequest(w http.ResponseWriter, r *http.Request, in any) (mo
 
 // passOf finds {contract}: a collection that was made here, or else a contract on ?chain= that a gate names.
 func (s *Server) passOf(r *http.Request) (model.TokenRef, *passes.Collection, error) {
-	contract, err := walletOf("contract", r.PathValue("contract"))
+	contract, err := rest.WalletOf("contract", r.PathValue("contract"))
 	if err != nil {
 		return model.TokenRef{}, nil, err
 	}
@@ -87,7 +88,7 @@ func (s *Server) passOf(r *http.Request) (model.TokenRef, *passes.Collection, er
 
 // notePass sets the detail of the audit line. It must name no person, wallet or order.
 func notePass(r *http.Request, contract model.Address, name, value string) {
-	noteDetail(r, map[string]string{"contract": contract.String(), name: value})
+	rest.NoteDetail(r, map[string]string{"contract": contract.String(), name: value})
 }
 
 // getPass answers GET /v1/passes/{contract}?chain=.
@@ -98,8 +99,8 @@ func (s *Server) getPass(w http.ResponseWriter, r *http.Request) error {
 	}
 	videos := s.Cluster.PassVideos(ref)
 	out := map[string]any{"chain": ref.Chain, "contract": evm.Checksum(ref.Contract),
-		"has_picture": s.Labels.HasPicture(ref.Contract), "currencies": listed(s.Cluster.Currencies(ref.Chain)),
-		"video_count": len(videos), "videos": listed(videos[:min(len(videos), catalog.MaxPage)])}
+		"has_picture": s.Labels.HasPicture(ref.Contract), "currencies": rest.Listed(s.Cluster.Currencies(ref.Chain)),
+		"video_count": len(videos), "videos": rest.Listed(videos[:min(len(videos), catalog.MaxPage)])}
 	if own != nil {
 		out["collection"] = s.collectionOf(*own)
 		out["sends_mail"] = s.Mail != nil
@@ -118,7 +119,7 @@ func (s *Server) listPasses(w http.ResponseWriter, r *http.Request) error {
 		}
 	}
 	newest := func(c collectionBody) string { return fmt.Sprintf("%020d/%s", 1<<62-c.CreatedAt.Unix(), c.Contract) }
-	return listWith(w, r, "passes", all, newest, map[string]any{"chains": chains})
+	return rest.ListWith(w, r, "passes", all, newest, map[string]any{"chains": chains})
 }
 
 // createPasses answers POST /v1/passes {name, symbol, supply, lasts_seconds, chain, recovery}, with the fields of a profile.
@@ -144,7 +145,7 @@ func (s *Server) createPasses(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	c, err := s.Passes.Create(passes.NewCollection{Name: in.Name, Symbol: in.Symbol, Supply: in.Supply, Chain: in.Chain,
-		Lasts: in.Lasts, Profile: profile, By: Caller(r.Context()).Actor(), Key: r.Header.Get("Idempotency-Key")})
+		Lasts: in.Lasts, Profile: profile, By: account.CallerOf(r.Context()).Actor(), Key: r.Header.Get("Idempotency-Key")})
 	if err == nil && byMail {
 		c, err = s.Passes.SetRecovery(c.Contract, true)
 	}
@@ -152,7 +153,7 @@ func (s *Server) createPasses(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 
-	noteDetail(r, map[string]string{"contract": c.Contract.String()})
+	rest.NoteDetail(r, map[string]string{"contract": c.Contract.String()})
 	return rest.Send(w, http.StatusAccepted, s.collectionOf(c))
 }
 
@@ -162,7 +163,7 @@ func (s *Server) retryPasses(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	noteDetail(r, map[string]string{"contract": contract.String()})
+	rest.NoteDetail(r, map[string]string{"contract": contract.String()})
 	c, err := s.Passes.Retry(contract)
 	if err != nil {
 		return err
@@ -185,7 +186,7 @@ func (s *Server) givePasses(w http.ResponseWriter, r *http.Request) error {
 	for i := range in.Wallets {
 		in.Wallets[i] = evm.Tidy(in.Wallets[i])
 	}
-	wallets, err := walletsOf(in.Wallets)
+	wallets, err := rest.WalletsOf(in.Wallets)
 	if err != nil {
 		return err
 	}
@@ -196,7 +197,7 @@ func (s *Server) givePasses(w http.ResponseWriter, r *http.Request) error {
 		return repeated
 	})
 
-	noteDetail(r, map[string]string{"contract": contract.String()})
+	rest.NoteDetail(r, map[string]string{"contract": contract.String()})
 	n, err := s.Passes.Give(contract, wallets, in.Lasts)
 	if err == nil {
 		err = s.Labels.SetNames(names)
@@ -209,7 +210,7 @@ func (s *Server) givePasses(w http.ResponseWriter, r *http.Request) error {
 
 // givenPasses answers GET /v1/passes/{contract}/wallets with what became of each pass.
 func (s *Server) givenPasses(w http.ResponseWriter, r *http.Request) error {
-	contract, err := walletOf("contract", r.PathValue("contract"))
+	contract, err := rest.WalletOf("contract", r.PathValue("contract"))
 	if err != nil {
 		return err
 	}
@@ -220,6 +221,6 @@ func (s *Server) givenPasses(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return listWith(w, r, "wallets", gifts, func(g passes.Gift) string { return fmt.Sprintf("%012d", g.Number) },
+	return rest.ListWith(w, r, "wallets", gifts, func(g passes.Gift) string { return fmt.Sprintf("%012d", g.Number) },
 		map[string]any{"collection": s.collectionOf(c)})
 }

@@ -65,7 +65,7 @@ func (s *Server) backsLink(m account.Maker) bool {
 }
 
 func (s *Server) claimRequest(w http.ResponseWriter, r *http.Request, in any) error {
-	if err := cmp.Or(refuseForeignPage(r), rest.ReadJSON(w, r, in)); err != nil {
+	if err := cmp.Or(rest.RefuseForeignPage(r), rest.ReadJSON(w, r, in)); err != nil {
 		return err
 	}
 	if s.Passes == nil {
@@ -118,7 +118,7 @@ type recipientBody struct {
 func (s *Server) recipientOf(in recipientBody) (to passes.Recipient, err error) {
 	const op = "origin/api.recipientOf"
 	if in.Passkey == "" {
-		to.Wallet, err = walletOf("/wallet", evm.Tidy(in.Wallet))
+		to.Wallet, err = rest.WalletOf("/wallet", evm.Tidy(in.Wallet))
 		return to, err
 	}
 	if _, watch := s.Cluster.PasskeyDomain(); !watch {

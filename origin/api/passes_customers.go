@@ -44,7 +44,7 @@ func customerQuery(r *http.Request, others ...string) (customers.Query, error) {
 			return customers.Query{}, fault.At("origin/api.customerQuery", fault.Invalid, name, "unknown parameter")
 		}
 	}
-	pass, err := optionalWallet("pass", p.Get("pass"))
+	pass, err := rest.OptionalWallet("pass", p.Get("pass"))
 	q := customers.Query{Text: p.Get("q"), Pass: pass, State: p.Get("state"), Watched: p.Get("watched"), Order: p.Get("order")}
 	return q, cmp.Or(err, q.Check())
 }
@@ -52,7 +52,7 @@ func customerQuery(r *http.Request, others ...string) (customers.Query, error) {
 // listCustomers answers GET /v1/customers?q=&pass=&state=&watched=&order=.
 func (s *Server) listCustomers(w http.ResponseWriter, r *http.Request) error {
 	q, err := customerQuery(r, "page_size", "page_token")
-	size, token, bad := pageQuery(r, "q", "pass", "state", "watched", "order")
+	size, token, bad := rest.PageQuery(r, "q", "pass", "state", "watched", "order")
 	if err = cmp.Or(err, bad); err != nil {
 		return err
 	}
@@ -61,7 +61,7 @@ func (s *Server) listCustomers(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	matches, counts := all.Select(q)
-	page, next, err := pageOf(matches, size, token, func(m customers.Match) string { return m.Key })
+	page, next, err := rest.PageOf(matches, size, token, func(m customers.Match) string { return m.Key })
 	if err != nil {
 		return err
 	}
@@ -70,7 +70,7 @@ func (s *Server) listCustomers(w http.ResponseWriter, r *http.Request) error {
 		s.Customers.AddTitle(m.Customer)
 		out[i] = presentCustomer(m.Customer, passesInList)
 	}
-	return sendListWith(w, "customers", out, next,
+	return rest.SendListWith(w, "customers", out, next,
 		map[string]any{"total": len(matches), "counts": counts, "passes": all.ByPass(), "complete": all.Complete})
 }
 
@@ -107,7 +107,7 @@ func (s *Server) exportCustomers(w http.ResponseWriter, r *http.Request) error {
 			"the chain has not been read in full, so sold passes or end dates may be missing: try again, or accept a partial list")
 	}
 	matches, _ := all.Select(q)
-	noteDetail(r, map[string]string{"customers": strconv.Itoa(len(matches))})
-	sendCSVFile(w, "customers-"+time.Now().UTC().Format(time.DateOnly)+".csv", s.Customers.CSV(matches, q))
+	rest.NoteDetail(r, map[string]string{"customers": strconv.Itoa(len(matches))})
+	rest.SendCSVFile(w, "customers-"+time.Now().UTC().Format(time.DateOnly)+".csv", s.Customers.CSV(matches, q))
 	return nil
 }

@@ -25,7 +25,7 @@ type freeSaleBody struct {
 // offeredSale finds a sale in the offer of a video. A sale's address is public, but a pass's link leads to its unlisted
 // videos. So the caller must know one of them.
 func (s *Server) offeredSale(ctx context.Context, in freeSaleBody) (model.SaleRef, error) {
-	contract, err := walletOf("/sale", in.Sale)
+	contract, err := rest.WalletOf("/sale", in.Sale)
 	if err != nil {
 		return model.SaleRef{}, err
 	}

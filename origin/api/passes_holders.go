@@ -10,7 +10,6 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/customers"
 	"github.com/streamgate/streamgate/origin/shop/passes"
@@ -18,7 +17,7 @@ import (
 
 // passHolders answers GET /v1/passes/{contract}/holders?chain=&q=.
 func (s *Server) passHolders(w http.ResponseWriter, r *http.Request) error {
-	size, token, err := pageQuery(r, "chain", "q")
+	size, token, err := rest.PageQuery(r, "chain", "q")
 	if err != nil {
 		return err
 	}
@@ -44,14 +43,14 @@ func (s *Server) passHolders(w http.ResponseWriter, r *http.Request) error {
 		})
 	}
 	byNumber := func(h passes.Holder) string { return string(rune(len(h.Token))) + h.Token }
-	page, next, err := pageOf(all, size, token, byNumber)
+	page, next, err := rest.PageOf(all, size, token, byNumber)
 	if err == nil && own != nil {
 		err = s.Passes.Refresh(r.Context(), ref.Contract, page)
 	}
 	if err = cmp.Or(err, s.addNames(page)); err != nil {
 		return err
 	}
-	return sendListWith(w, "holders", page, next, map[string]any{"total": len(all), "complete": complete})
+	return rest.SendListWith(w, "holders", page, next, map[string]any{"total": len(all), "complete": complete})
 }
 
 // matches reports whether a search finds the start of a wallet, or a part of some texts.
@@ -137,7 +136,7 @@ func (s *Server) takeBackPass(w http.ResponseWriter, r *http.Request) error {
 	}
 	contract, err := s.passRequest(w, r, &in)
 	number, bad := passNumber(in.Token)
-	from, badWallet := optionalWallet("/wallet", in.Wallet)
+	from, badWallet := rest.OptionalWallet("/wallet", in.Wallet)
 	if err = cmp.Or(err, bad, badWallet); err != nil {
 		return err
 	}
@@ -147,11 +146,4 @@ func (s *Server) takeBackPass(w http.ResponseWriter, r *http.Request) error {
 	}
 	s.reviewMembers()
 	return rest.Send(w, http.StatusAccepted, struct{}{})
-}
-
-func optionalWallet(field, text string) (model.Wallet, error) {
-	if text == "" {
-		return model.Wallet{}, nil
-	}
-	return walletOf(field, evm.Tidy(text))
 }

@@ -41,7 +41,7 @@ func (s *Server) setWalletNames(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return noContent(w, s.Labels.SetNames(names))
+	return rest.NoContent(w, s.Labels.SetNames(names))
 }
 
 // walletNames answers POST /v1/wallets:getNames {wallets}.
@@ -52,7 +52,7 @@ func (s *Server) walletNames(w http.ResponseWriter, r *http.Request) error {
 	if err := rest.ReadJSON(w, r, &in); err != nil {
 		return err
 	}
-	wallets, err := walletsOf(in.Wallets)
+	wallets, err := rest.WalletsOf(in.Wallets)
 	if err != nil {
 		return err
 	}
@@ -75,13 +75,13 @@ func (s *Server) eraseName(w model.Wallet) error {
 
 // getPassPicture answers GET /v1/passes/{contract}/picture.
 func (s *Server) getPassPicture(w http.ResponseWriter, r *http.Request) error {
-	contract, err := walletOf("contract", r.PathValue("contract"))
+	contract, err := rest.WalletOf("contract", r.PathValue("contract"))
 	if err != nil {
 		return err
 	}
 	jpeg, err := s.Labels.Picture(contract)
 	if err == nil {
-		sendJPEG(w, r, jpeg)
+		rest.SendJPEG(w, r, jpeg)
 	}
 	return err
 }
@@ -102,14 +102,14 @@ func (s *Server) putPassPicture(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return noContent(w, s.setPassPicture(ref.Contract, jpeg))
+	return rest.NoContent(w, s.setPassPicture(ref.Contract, jpeg))
 }
 
 // deletePassPicture answers DELETE /v1/passes/{contract}/picture.
 func (s *Server) deletePassPicture(w http.ResponseWriter, r *http.Request) error {
-	contract, err := walletOf("contract", r.PathValue("contract"))
+	contract, err := rest.WalletOf("contract", r.PathValue("contract"))
 	if err != nil {
 		return err
 	}
-	return noContent(w, s.setPassPicture(contract, nil))
+	return rest.NoContent(w, s.setPassPicture(contract, nil))
 }

@@ -71,7 +71,7 @@ func (s *Server) makeClaimLink(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	made, err := s.Passes.Links(contract, Caller(r.Context()).Maker(), in.NewOrder)
+	made, err := s.Passes.Links(contract, account.CallerOf(r.Context()).Maker(), in.NewOrder)
 	if err != nil {
 		return err
 	}
@@ -128,7 +128,7 @@ func (s *Server) replaceClaimLink(w http.ResponseWriter, r *http.Request) error 
 	if err != nil {
 		return err
 	}
-	o, err := s.Passes.Replace(contract, Caller(r.Context()).Maker(), in.ID)
+	o, err := s.Passes.Replace(contract, account.CallerOf(r.Context()).Maker(), in.ID)
 	if err != nil {
 		return err
 	}
@@ -148,13 +148,13 @@ func (s *Server) eraseClaimLink(w http.ResponseWriter, r *http.Request) error {
 	if err == nil {
 		notePass(r, contract, "token_id", in.Token)
 	}
-	return noContent(w, err)
+	return rest.NoContent(w, err)
 }
 
 // listClaimLinks answers GET /v1/passes/{contract}/claim_links?q=&state=&mail_state=, newest first and without the links.
 func (s *Server) listClaimLinks(w http.ResponseWriter, r *http.Request) error {
 	contract, err := s.passRequest(w, r, nil)
-	size, token, bad := pageQuery(r, "q", "state", "mail_state")
+	size, token, bad := rest.PageQuery(r, "q", "state", "mail_state")
 	if err = cmp.Or(err, bad); err != nil {
 		return err
 	}
@@ -176,7 +176,7 @@ func (s *Server) listClaimLinks(w http.ResponseWriter, r *http.Request) error {
 		}
 		return (state != "" && state != string(o.State)) || (o.Token != q && !matches(q, o.Wallet, o.ID, o.Name, o.Email))
 	})
-	page, next, err := pageOf(all, size, token, func(o passes.Order) string {
+	page, next, err := rest.PageOf(all, size, token, func(o passes.Order) string {
 		return strconv.FormatInt(math.MaxInt64-o.CreatedAt.UnixNano(), 10) + o.Token
 	})
 	if err != nil {
@@ -190,7 +190,7 @@ func (s *Server) listClaimLinks(w http.ResponseWriter, r *http.Request) error {
 	if len(mailCounts) > 0 {
 		more["mail_counts"] = mailCounts
 	}
-	return sendListWith(w, "claim_links", orders, next, more)
+	return rest.SendListWith(w, "claim_links", orders, next, more)
 }
 
 // eachClaimLink lists the unused links as grants. Their ids are CONTRACT-TOKEN.
@@ -217,7 +217,7 @@ func (s *Server) endClaimLinks(_ context.Context, all []grant) (first error) {
 	numbers := map[model.Address][]int64{}
 	for _, g := range all {
 		address, token, _ := strings.Cut(g.ID, "-")
-		contract, err := walletOf("grant", address)
+		contract, err := rest.WalletOf("grant", address)
 		number, bad := passNumber(token)
 		if err = cmp.Or(err, bad); err != nil {
 			return err

@@ -15,6 +15,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/textfile"
 	"github.com/streamgate/streamgate/internal/walletlist"
+	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
@@ -32,7 +33,7 @@ type importRequest struct {
 func readImportRequest(q url.Values) (in importRequest, err error) {
 	const op = "origin/api.importClaimLinks"
 	in.OrderOptions = walletlist.OrderOptions{Column: q.Get("column"), Products: q["product"],
-		Include: q["include"], Exclude: q["exclude"], Now: time.Now(), Limit: maxListedWallets}
+		Include: q["include"], Exclude: q["exclude"], Now: time.Now(), Limit: rest.MaxListedWallets}
 	for name, flag := range map[string]*bool{"dry_run": &in.dryRun, "renew": &in.renew, "mail": &in.mail, "every_item": &in.EveryItem} {
 		if *flag, err = strconv.ParseBool(cmp.Or(q.Get(name), "false")); err != nil {
 			return in, fault.At(op, fault.Invalid, name, "want true or false")
@@ -81,7 +82,7 @@ func (s *Server) importClaimLinks(w http.ResponseWriter, r *http.Request) error 
 			return err
 		}
 	}
-	raw, err := readList(w, r)
+	raw, err := rest.ReadList(w, r)
 	if err != nil {
 		return err
 	}
@@ -102,7 +103,7 @@ func (s *Server) importClaimLinks(w http.ResponseWriter, r *http.Request) error 
 	if in.dryRun {
 		out.Warning = s.Passes.LinksWarning(contract, wanted...)
 	} else {
-		if made, err = s.Passes.Links(contract, Caller(r.Context()).Maker(), wanted...); err != nil {
+		if made, err = s.Passes.Links(contract, account.CallerOf(r.Context()).Maker(), wanted...); err != nil {
 			return err
 		}
 		out.Warning = s.Passes.LinksWarning(contract)
@@ -125,7 +126,7 @@ func (s *Server) importClaimLinks(w http.ResponseWriter, r *http.Request) error 
 			detail["emails"] = strconv.Itoa(*out.Emails)
 		}
 	}
-	noteDetail(r, detail)
+	rest.NoteDetail(r, detail)
 	if !in.dryRun {
 		out.CSV = s.linksFile(r, out.Listed, made)
 	}

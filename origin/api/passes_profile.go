@@ -32,7 +32,7 @@ type profileFields struct {
 }
 
 func (in profileFields) profile() (passes.Profile, error) {
-	owner, err := optionalWallet("/owner", in.Owner)
+	owner, err := rest.OptionalWallet("/owner", in.Owner)
 	return passes.Profile{Description: in.Description, Owner: owner, RoyaltyBps: in.RoyaltyBps}, err
 }
 

@@ -136,7 +136,7 @@ func (s *Server) listPassSales(w http.ResponseWriter, r *http.Request) error {
 			forTokens = append(forTokens, one)
 		}
 	}
-	return sendListWith(w, "sales", forCoins, "", map[string]any{"token_sales": listed(forTokens)})
+	return rest.SendListWith(w, "sales", forCoins, "", map[string]any{"token_sales": rest.Listed(forTokens)})
 }
 
 // sellPasses answers POST /v1/passes/{contract}/sales.
@@ -169,7 +169,7 @@ func (s *Server) sellPasses(w http.ResponseWriter, r *http.Request) error {
 	} else {
 		detail["price"] = evm.TokenAmount(price.Amount, price.Currency)
 	}
-	noteDetail(r, detail)
+	rest.NoteDetail(r, detail)
 	if out.State == "awaiting_wallet" {
 		deploy := s.Cluster.SaleDeployment(c.Chain, data)
 		out.Deploy = &deploy
@@ -180,7 +180,7 @@ func (s *Server) sellPasses(w http.ResponseWriter, r *http.Request) error {
 // endPassSale answers POST /v1/passes/{contract}/sales/{sale}:end.
 func (s *Server) endPassSale(w http.ResponseWriter, r *http.Request) error {
 	contract, err := s.passRequest(w, r, nil)
-	at, bad := walletOf("sale", r.PathValue("sale"))
+	at, bad := rest.WalletOf("sale", r.PathValue("sale"))
 	if err = cmp.Or(err, bad); err != nil {
 		return err
 	}
@@ -208,7 +208,7 @@ func (s *Server) endPassSale(w http.ResponseWriter, r *http.Request) error {
 // video of the pass, and to that of the pass for later videos.
 func (s *Server) offerPassSale(w http.ResponseWriter, r *http.Request) error {
 	pass, _, err := s.passOf(r)
-	at, bad := walletOf("sale", r.PathValue("sale"))
+	at, bad := rest.WalletOf("sale", r.PathValue("sale"))
 	if err = cmp.Or(err, bad); err != nil {
 		return err
 	}

@@ -66,11 +66,11 @@ func (s *Server) invitations(w http.ResponseWriter, r *http.Request) error {
 
 // listEntries answers with a page of entries, the oldest first.
 func listEntries[T any](w http.ResponseWriter, r *http.Request, name string, all []account.Entry, present func(account.Entry) T) error {
-	size, token, err := pageQuery(r)
+	size, token, err := rest.PageQuery(r)
 	if err != nil {
 		return err
 	}
-	page, next, err := pageOf(all, size, token, func(e account.Entry) string { return e.CreatedAt.Format(time.RFC3339) + e.ID })
+	page, next, err := rest.PageOf(all, size, token, func(e account.Entry) string { return e.CreatedAt.Format(time.RFC3339) + e.ID })
 	if err != nil {
 		return err
 	}
@@ -78,7 +78,7 @@ func listEntries[T any](w http.ResponseWriter, r *http.Request, name string, all
 	for i, e := range page {
 		out[i] = present(e)
 	}
-	return sendList(w, name, out, next)
+	return rest.SendList(w, name, out, next)
 }
 
 // patchMember answers PATCH /v1/members/{member} {name?, role?}.
@@ -93,11 +93,11 @@ func (s *Server) patchMember(w http.ResponseWriter, r *http.Request) error {
 	if in.Name == nil && in.Role == nil {
 		return fault.At("origin/api.patchMember", fault.Invalid, "/name", "nothing to change: want name or role")
 	}
-	e, err := s.Accounts.ChangeMember(r.Context(), Caller(r.Context()), r.PathValue("member"), in.Name, in.Role)
+	e, err := s.Accounts.ChangeMember(r.Context(), account.CallerOf(r.Context()), r.PathValue("member"), in.Name, in.Role)
 	if err != nil {
 		return err
 	}
-	noteDetail(r, map[string]string{"member": e.ID, "member_name": e.Name, "role": string(e.Role)})
+	rest.NoteDetail(r, map[string]string{"member": e.ID, "member_name": e.Name, "role": string(e.Role)})
 	if in.Role != nil {
 		s.endLapsedNow(r.Context())
 		linkGrants(w, e)
@@ -119,11 +119,11 @@ func (s *Server) invite(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	e, code, err := s.Accounts.Invite(r.Context(), Caller(r.Context()), in.Name, in.Role, life)
+	e, code, err := s.Accounts.Invite(r.Context(), account.CallerOf(r.Context()), in.Name, in.Role, life)
 	if err != nil {
 		return err
 	}
-	noteDetail(r, map[string]string{"invitation": e.ID, "member_name": e.Name, "role": string(e.Role)})
+	rest.NoteDetail(r, map[string]string{"invitation": e.ID, "member_name": e.Name, "role": string(e.Role)})
 	out := presentInvited(e)
 	out.URL = s.pageURL(r) + "#invitation=" + code
 	return rest.Send(w, http.StatusCreated, out)
@@ -132,11 +132,11 @@ func (s *Server) invite(w http.ResponseWriter, r *http.Request) error {
 // remove answers DELETE for an entry of a kind, whose id is the path's last part.
 func (s *Server) remove(kind account.Kind) rest.Handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
-		e, err := s.Accounts.Remove(r.Context(), Caller(r.Context()), kind, r.PathValue(string(kind)))
+		e, err := s.Accounts.Remove(r.Context(), account.CallerOf(r.Context()), kind, r.PathValue(string(kind)))
 		if err != nil {
 			return err
 		}
-		noteDetail(r, map[string]string{string(kind): e.ID, string(kind) + "_name": e.Name})
+		rest.NoteDetail(r, map[string]string{string(kind): e.ID, string(kind) + "_name": e.Name})
 		if kind != account.Invitation {
 			s.endLapsedNow(r.Context())
 			linkGrants(w, e)

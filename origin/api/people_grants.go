@@ -57,7 +57,7 @@ func (g grant) maker() account.Maker { return account.Maker{By: g.CreatedBy, Epo
 
 // eachGrant calls fn for the grants of a kind that work, and that the caller may see.
 func (s *Server) eachGrant(ctx context.Context, k grantKind, fn func(grant)) error {
-	own := Caller(ctx).Site
+	own := account.CallerOf(ctx).Site
 	return k.each(ctx, func(g grant) {
 		if (g.need == nil || s.Accounts.Valid(g.maker(), *g.need)) && (!k.bySite || own == "" || g.Site == own) {
 			g.Kind, g.CreatedAt, g.ExpiresAt = k.name, g.CreatedAt.UTC().Truncate(time.Second), g.ExpiresAt.UTC().Truncate(time.Second)
@@ -82,7 +82,7 @@ func (s *Server) madeBy(ctx context.Context, field, actor string) (func(grant) b
 	}
 	// Grants can outlast the record of their maker.
 	for _, k := range s.grantKinds() {
-		if !Caller(ctx).May(k.read) {
+		if !account.CallerOf(ctx).May(k.read) {
 			continue
 		}
 		found := false
@@ -141,11 +141,11 @@ func (s *Server) kindsToList(who account.Caller, list string) ([]grantKind, erro
 
 // grants answers GET /v1/grants?created_by=&kind=, sorted by kind and id.
 func (s *Server) grants(w http.ResponseWriter, r *http.Request) error {
-	size, token, err := pageQuery(r, "created_by", "kind")
+	size, token, err := rest.PageQuery(r, "created_by", "kind")
 	if err != nil {
 		return err
 	}
-	kinds, err := s.kindsToList(Caller(r.Context()), r.URL.Query().Get("kind"))
+	kinds, err := s.kindsToList(account.CallerOf(r.Context()), r.URL.Query().Get("kind"))
 	if err != nil {
 		return err
 	}
@@ -153,7 +153,7 @@ func (s *Server) grants(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	after, _ := base64.RawURLEncoding.DecodeString(token) // pageOf refuses a bad token
+	after, _ := base64.RawURLEncoding.DecodeString(token) // rest.PageOf refuses a bad token
 	afterKind, _, _ := strings.Cut(string(after), " ")
 	key := func(g grant) string { return g.Kind + " " + g.ID }
 	var first []grant // sorted; one more than a page shows that another follows
@@ -172,16 +172,16 @@ func (s *Server) grants(w http.ResponseWriter, r *http.Request) error {
 			return err
 		}
 	}
-	page, next, err := pageOf(first, size, token, key)
+	page, next, err := rest.PageOf(first, size, token, key)
 	if err != nil {
 		return err
 	}
-	if Caller(r.Context()).May(account.PeopleRead) {
+	if account.CallerOf(r.Context()).May(account.PeopleRead) {
 		for i := range page {
 			s.describeCreator(&page[i])
 		}
 	}
-	return sendList(w, "grants", page, next)
+	return rest.SendList(w, "grants", page, next)
 }
 
 // endGrant answers DELETE /v1/grants/{kind}/{grant}.
@@ -194,7 +194,7 @@ func (s *Server) endGrant(w http.ResponseWriter, r *http.Request) error {
 	if k.end == nil {
 		return fault.At(op, fault.Invalid, "kind", "to remove a %[1]s, call DELETE /v1/%[1]ss/{%[1]s}", k.name)
 	}
-	if err := needScope(Caller(r.Context()), k.write); err != nil {
+	if err := needScope(account.CallerOf(r.Context()), k.write); err != nil {
 		return err
 	}
 	var found []grant
@@ -210,8 +210,8 @@ func (s *Server) endGrant(w http.ResponseWriter, r *http.Request) error {
 		return fault.New(op, fault.NotFound, "no %s %.80q", k.name, r.PathValue("grant"))
 	}
 	noteVideo(r, found[0].Video)
-	noteDetail(r, map[string]string{"kind": k.name, "grant": found[0].ID, "created_by": found[0].CreatedBy})
-	return noContent(w, k.end(r.Context(), found))
+	rest.NoteDetail(r, map[string]string{"kind": k.name, "grant": found[0].ID, "created_by": found[0].CreatedBy})
+	return rest.NoContent(w, k.end(r.Context(), found))
 }
 
 // revokeGrants answers POST /v1/grants:revoke {created_by}. It spares the calling key and its grants, so that a key can
@@ -230,7 +230,7 @@ func (s *Server) revokeGrants(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	who := Caller(r.Context())
+	who := account.CallerOf(r.Context())
 	var spared map[string]bool
 	if who.Kind == account.Key && who.Actor() != in.CreatedBy && wanted(grant{CreatedBy: who.Actor()}) {
 		spared = s.Accounts.Through(who.Actor())
@@ -259,11 +259,11 @@ func (s *Server) revokeGrants(w http.ResponseWriter, r *http.Request) error {
 	for _, g := range shown {
 		detail[g.Kind] = strings.TrimPrefix(detail[g.Kind]+","+g.ID, ",")
 	}
-	noteDetail(r, detail)
+	rest.NoteDetail(r, detail)
 	if failed != nil {
 		return failed
 	}
-	return rest.Send(w, http.StatusOK, map[string]any{"ended": listed(shown), "ended_count": len(ended)})
+	return rest.Send(w, http.StatusOK, map[string]any{"ended": rest.Listed(shown), "ended_count": len(ended)})
 }
 
 // EndLapsed ends the grants whose makers were removed or demoted, until ctx ends. It catches up on changes at other
@@ -321,7 +321,7 @@ func (s *Server) endLapsedNow(ctx context.Context) {
 // confirm is called after storing a grant that edges accept without asking the origin. If the caller lost the scope
 // meanwhile, the removal may have missed the grant, so confirm ends it and fails.
 func (s *Server) confirm(ctx context.Context, scope string) error {
-	who := Caller(ctx)
+	who := account.CallerOf(ctx)
 	if s.Accounts.Valid(who.Maker(), account.ToUse(scope)) {
 		return nil
 	}

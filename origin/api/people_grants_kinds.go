@@ -53,7 +53,9 @@ func (s *Server) grantKinds() []grantKind {
 		// The accounts end lapsed invitations and recovery links themselves.
 		{name: "recovery_link", read: account.PeopleRead, write: people, each: s.eachEntry(account.Recovery), end: s.endEntries(account.Recovery)},
 		{name: "recovered_passkey", read: account.PeopleRead, write: people, each: s.eachRecoveredPasskey,
-			end: oneByOne(func(ctx context.Context, g grant) error { return s.Accounts.EndRecovered(ctx, Caller(ctx), g.ID) })},
+			end: oneByOne(func(ctx context.Context, g grant) error {
+				return s.Accounts.EndRecovered(ctx, account.CallerOf(ctx), g.ID)
+			})},
 		{name: "invitation", read: account.PeopleRead, write: people, each: s.eachEntry(account.Invitation), end: s.endEntries(account.Invitation)},
 		{name: "webhook", read: account.PeopleRead, write: people, each: s.eachWebhook,
 			end: oneByOne(func(_ context.Context, g grant) error { return s.Webhooks.Delete(g.ID) })},
@@ -104,7 +106,7 @@ func (s *Server) eachRecoveredPasskey(_ context.Context, fn func(grant)) error {
 
 func (s *Server) endEntries(kind account.Kind) func(context.Context, []grant) error {
 	remove := oneByOne(func(ctx context.Context, g grant) error {
-		_, err := s.Accounts.Remove(ctx, Caller(ctx), kind, g.ID)
+		_, err := s.Accounts.Remove(ctx, account.CallerOf(ctx), kind, g.ID)
 		return err
 	})
 	return func(ctx context.Context, all []grant) error {
@@ -167,7 +169,7 @@ func (s *Server) eachViewerSession(_ context.Context, fn func(grant)) error {
 }
 
 func (s *Server) eachViewerLink(ctx context.Context, fn func(grant)) error {
-	for q := (siteviewer.Query{Site: Caller(ctx).Site, Size: catalog.MaxPage}); ctx.Err() == nil; {
+	for q := (siteviewer.Query{Site: account.CallerOf(ctx).Site, Size: catalog.MaxPage}); ctx.Err() == nil; {
 		page, err := s.Viewers.List(q)
 		for _, l := range page.Links {
 			fn(grant{ID: string(l.ID), Name: l.Account, CreatedBy: l.By, CreatedAt: l.CreatedAt, ExpiresAt: l.ExpiresAt, Site: l.Site})

@@ -54,14 +54,14 @@ func (s *Server) createKey(w http.ResponseWriter, r *http.Request) error {
 	wanted := account.NewKey{Name: in.Name, Scopes: in.Scopes, Life: life, Test: in.Test}
 	if in.Site != "" {
 		if wanted.Site, err = site.Parse(in.Site); err != nil {
-			return below("/site", err)
+			return rest.Below("/site", err)
 		}
 	}
-	e, secret, err := s.Accounts.AddKey(r.Context(), Caller(r.Context()), wanted)
+	e, secret, err := s.Accounts.AddKey(r.Context(), account.CallerOf(r.Context()), wanted)
 	if err != nil {
 		return err
 	}
-	noteDetail(r, map[string]string{"key": e.ID, "key_name": e.Name, "scopes": joinNames(e.Scopes)})
+	rest.NoteDetail(r, map[string]string{"key": e.ID, "key_name": e.Name, "scopes": joinNames(e.Scopes)})
 	out := s.presentKey(e)
 	out.Secret = secret
 	return rest.Send(w, http.StatusCreated, out)

@@ -50,7 +50,7 @@ func (s *Server) loginRoutes() []rest.Route {
 
 // readOwnPage reads the JSON of a request that only the studio's page may make.
 func readOwnPage(w http.ResponseWriter, r *http.Request, in any) error {
-	if err := refuseForeignPage(r); err != nil {
+	if err := rest.RefuseForeignPage(r); err != nil {
 		return err
 	}
 	return rest.ReadJSON(w, r, in)
@@ -123,7 +123,7 @@ func (s *Server) checkInvitation(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	_, err := s.Accounts.CheckInvitation(in.Invitation)
-	return noContent(w, err)
+	return rest.NoContent(w, err)
 }
 
 // loginByLink answers POST /v1/login/link {code, name?}.
@@ -145,16 +145,16 @@ func (s *Server) loginByLink(w http.ResponseWriter, r *http.Request) error {
 // signedIn writes the audit line, sets the cookie, and answers with the caller.
 func (s *Server) signedIn(w http.ResponseWriter, r *http.Request, who account.Caller, cookie, action string) error {
 	done := s.audited(action, func(w http.ResponseWriter, r *http.Request) error {
-		noteDetail(r, map[string]string{"studio_session": account.LoginID(cookie)})
+		rest.NoteDetail(r, map[string]string{"studio_session": account.LoginID(cookie)})
 		http.SetCookie(w, sessionCookie(cookie))
 		return rest.Send(w, http.StatusOK, who)
 	})
-	return done(w, r.WithContext(WithCaller(r.Context(), who)))
+	return done(w, r.WithContext(account.WithCaller(r.Context(), who)))
 }
 
 // logout answers POST /v1/logout. It succeeds if nobody is signed in.
 func (s *Server) logout(w http.ResponseWriter, r *http.Request) error {
-	if err := refuseForeignPage(r); err != nil {
+	if err := rest.RefuseForeignPage(r); err != nil {
 		return err
 	}
 	if c, err := r.Cookie(cookieName); err == nil {
@@ -186,7 +186,7 @@ func (s *Server) currentLogin(w http.ResponseWriter, r *http.Request) error {
 
 // whoami answers GET /v1/whoami.
 func (s *Server) whoami(w http.ResponseWriter, r *http.Request) error {
-	return rest.Send(w, http.StatusOK, Caller(r.Context()))
+	return rest.Send(w, http.StatusOK, account.CallerOf(r.Context()))
 }
 
 // makeLoginLink answers POST /v1/login_links {}.
@@ -198,12 +198,12 @@ func (s *Server) makeLoginLink(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	code, until, err := s.Accounts.LoginLink(Caller(r.Context()), s.token[:])
+	code, until, err := s.Accounts.LoginLink(account.CallerOf(r.Context()), s.token[:])
 	if err != nil {
 		return err
 	}
 	id := account.LoginID(code)
-	noteDetail(r, map[string]string{"login_link": id})
+	rest.NoteDetail(r, map[string]string{"login_link": id})
 	return rest.Send(w, http.StatusCreated, struct {
 		ID        string    `json:"id"`
 		URL       string    `json:"url"`

@@ -116,13 +116,13 @@ func (s *Server) signInWith(w http.ResponseWriter, r *http.Request, passkey acco
 
 // ownPasskeys answers GET /v1/passkeys.
 func (s *Server) ownPasskeys(w http.ResponseWriter, r *http.Request) error {
-	who := Caller(r.Context())
+	who := account.CallerOf(r.Context())
 	var all []passkeyBody
 	for _, p := range s.Accounts.Passkeys()[who.ID] {
 		all = append(all, presentPasskey(p, who))
 	}
 	byAge := func(p passkeyBody) string { return p.CreatedAt.Format(time.RFC3339) + p.ID }
-	return listWith(w, r, "passkeys", all, byAge, map[string]any{"signed_in_recently": s.Accounts.SignedInRecently(who)})
+	return rest.ListWith(w, r, "passkeys", all, byAge, map[string]any{"signed_in_recently": s.Accounts.SignedInRecently(who)})
 }
 
 // addPasskey answers POST /v1/passkeys.
@@ -135,23 +135,23 @@ func (s *Server) addPasskey(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	who := Caller(r.Context())
+	who := account.CallerOf(r.Context())
 	p, err := s.Accounts.AddPasskey(r.Context(), who, accepted)
 	if err != nil {
 		return err
 	}
-	noteDetail(r, map[string]string{"passkey": p.ID, "passkey_name": p.Name})
+	rest.NoteDetail(r, map[string]string{"passkey": p.ID, "passkey_name": p.Name})
 	return rest.Send(w, http.StatusCreated, presentPasskey(p, who))
 }
 
 // removePasskey answers DELETE /v1/passkeys/{passkey}.
 func (s *Server) removePasskey(w http.ResponseWriter, r *http.Request) error {
 	domain, _ := s.Passkeys.Site()
-	p, err := s.Accounts.RemovePasskey(r.Context(), Caller(r.Context()), r.PathValue("passkey"), domain)
+	p, err := s.Accounts.RemovePasskey(r.Context(), account.CallerOf(r.Context()), r.PathValue("passkey"), domain)
 	if err == nil {
-		noteDetail(r, map[string]string{"passkey": p.ID, "passkey_name": p.Name})
+		rest.NoteDetail(r, map[string]string{"passkey": p.ID, "passkey_name": p.Name})
 	}
-	return noContent(w, err)
+	return rest.NoContent(w, err)
 }
 
 // recoverMember answers POST /v1/members/{member}:recover {keep_passkeys?}.
@@ -165,11 +165,11 @@ func (s *Server) recoverMember(w http.ResponseWriter, r *http.Request) error {
 	if err := s.Passkeys.Available(); err != nil {
 		return err
 	}
-	link, code, err := s.Accounts.Recover(r.Context(), Caller(r.Context()), r.PathValue("member"), in.Keep)
+	link, code, err := s.Accounts.Recover(r.Context(), account.CallerOf(r.Context()), r.PathValue("member"), in.Keep)
 	if err != nil {
 		return err
 	}
-	noteDetail(r, map[string]string{"member": link.Member, "member_name": link.Name, "recovery_link": link.ID})
+	rest.NoteDetail(r, map[string]string{"member": link.Member, "member_name": link.Name, "recovery_link": link.ID})
 	return rest.Send(w, http.StatusCreated, map[string]any{"id": link.ID, "name": link.Name,
 		"url": s.pageURL(r) + "#invitation=" + code, "expires_at": link.ExpiresAt})
 }

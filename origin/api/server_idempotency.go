@@ -13,6 +13,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/obs"
+	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/ingest/upload"
 	"github.com/streamgate/streamgate/origin/rest"
@@ -90,7 +91,9 @@ func (s *Server) once(h rest.Handler, of fingerprint) rest.Handler {
 }
 
 // replyKey is the name under which the answer to a caller's Idempotency-Key is stored.
-func replyKey(ctx context.Context, key string) string { return Caller(ctx).Actor() + "\n" + key }
+func replyKey(ctx context.Context, key string) string {
+	return account.CallerOf(ctx).Actor() + "\n" + key
+}
 
 // settle stores the answer of a request that succeeded. After a failure it frees the key for the next attempt.
 func (s *Server) settle(ctx context.Context, key string, sum [32]byte, b *buffered, failed error) {

@@ -53,20 +53,20 @@ type homePages interface {
 // patchSite answers PATCH /v1/site {name, accent, about, contact, terms_url}.
 func (s *Server) patchSite(w http.ResponseWriter, r *http.Request) error {
 	var in struct {
-		Name     optional[string] `json:"name"`
-		Accent   optional[string] `json:"accent"`
-		About    optional[string] `json:"about"`
-		Contact  optional[string] `json:"contact"`
-		TermsURL optional[string] `json:"terms_url"`
+		Name     rest.Optional[string] `json:"name"`
+		Accent   rest.Optional[string] `json:"accent"`
+		About    rest.Optional[string] `json:"about"`
+		Contact  rest.Optional[string] `json:"contact"`
+		TermsURL rest.Optional[string] `json:"terms_url"`
 	}
 	if err := rest.ReadJSON(w, r, &in); err != nil {
 		return err
 	}
 	return s.editSite(w, r, func(front *model.Storefront) {
-		for field, change := range map[*string]optional[string]{&front.Name: in.Name, &front.Accent: in.Accent,
+		for field, change := range map[*string]rest.Optional[string]{&front.Name: in.Name, &front.Accent: in.Accent,
 			&front.About: in.About, &front.Contact: in.Contact, &front.TermsURL: in.TermsURL} {
-			if change.given {
-				*field = change.value
+			if change.Given {
+				*field = change.Value
 			}
 		}
 	})
@@ -94,7 +94,7 @@ func (s *Server) putLogo(w http.ResponseWriter, r *http.Request) error {
 // deleteLogo answers DELETE /v1/site/logo.
 func (s *Server) deleteLogo(w http.ResponseWriter, r *http.Request) error {
 	_, err := s.Shop.EditStorefront(r.Context(), func(front *model.Storefront) { front.Logo = nil })
-	return noContent(w, err)
+	return rest.NoContent(w, err)
 }
 
 func (s *Server) editSite(w http.ResponseWriter, r *http.Request, edit func(*model.Storefront)) error {

@@ -16,7 +16,7 @@ func (s *Server) offerOwner(r *http.Request) (catalog.OfferOwner, error) {
 		return catalog.OfSeries(one.ID), err
 	}
 	pass, _, err := s.passOf(r)
-	noteDetail(r, map[string]string{"contract": pass.Contract.String()})
+	rest.NoteDetail(r, map[string]string{"contract": pass.Contract.String()})
 	return catalog.OfPass(pass), err
 }
 
@@ -44,13 +44,13 @@ func (s *Server) patchSharedOffer(w http.ResponseWriter, r *http.Request) error 
 		return err
 	}
 	edit := func(o *model.Offer) {
-		if in.URL.given {
+		if in.URL.Given {
 			o.URL = given.URL
 		}
-		if in.Words.given || o.URL == "" {
+		if in.Words.Given || o.URL == "" {
 			o.Words = given.Words
 		}
-		if in.Sales.given {
+		if in.Sales.Given {
 			o.Sales = given.Sales
 		}
 	}

@@ -40,7 +40,7 @@ func (s *Server) uploads(w http.ResponseWriter, r *http.Request) error {
 
 // sender describes the caller for the tus server.
 func (s *Server) sender(r *http.Request) upload.Sender {
-	who := Caller(r.Context())
+	who := account.CallerOf(r.Context())
 	if who.Kind != account.Link {
 		return upload.Sender{Manager: !who.Test && who.May(account.VideosWrite)}
 	}
@@ -50,12 +50,12 @@ func (s *Server) sender(r *http.Request) upload.Sender {
 }
 
 // IsTestKey reports whether the caller of ctx is a test key.
-func IsTestKey(ctx context.Context) bool { return Caller(ctx).Test }
+func IsTestKey(ctx context.Context) bool { return account.CallerOf(ctx).Test }
 
 // createUpload is uploads with an Idempotency-Key, which works for creations without bytes: a
 // client that missed the answer gets the same upload again.
 func (s *Server) createUpload(w http.ResponseWriter, r *http.Request) error {
-	if who := Caller(r.Context()); who.Kind == account.Link {
+	if who := account.CallerOf(r.Context()); who.Kind == account.Link {
 		next, err := s.viaLink(w, r)
 		if err != nil {
 			return err
@@ -73,7 +73,7 @@ func (s *Server) createUpload(w http.ResponseWriter, r *http.Request) error {
 	if r.ContentLength != 0 {
 		return s.uploads(w, r)
 	}
-	if key := r.Header.Get("Idempotency-Key"); key != "" && len(key) <= maxIdempotencyKey && Caller(r.Context()).Kind == account.Link {
+	if key := r.Header.Get("Idempotency-Key"); key != "" && len(key) <= maxIdempotencyKey && account.CallerOf(r.Context()).Kind == account.Link {
 		return s.oncePerLink(w, r, key)
 	}
 	return s.once(s.uploads, uploadFingerprint)(w, r)

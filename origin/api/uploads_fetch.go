@@ -49,7 +49,7 @@ func (s *Server) fetchUpload(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	from.AudioTracks = in.AudioTracks
-	noteDetail(r, map[string]string{"host": from.Host})
+	rest.NoteDetail(r, map[string]string{"host": from.Host})
 	v, warnings, err := s.fetchTarget(r, in, name)
 	if err != nil {
 		return err
@@ -62,7 +62,7 @@ func (s *Server) fetchUpload(w http.ResponseWriter, r *http.Request) error {
 }
 
 // fetchTarget returns the record for a file of this name: a new video, one without a file, or a replacement.
-func (s *Server) fetchTarget(r *http.Request, in fetchRequest, name string) (v model.Video, warnings []warning, err error) {
+func (s *Server) fetchTarget(r *http.Request, in fetchRequest, name string) (v model.Video, warnings []rest.Warning, err error) {
 	if in.Video != "" {
 		noteVideo(r, firstOf("", string(in.Video)))
 		if v, err = s.Videos.Get(r.Context(), in.Video); err == nil && v.Manifest != nil {

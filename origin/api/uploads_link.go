@@ -67,7 +67,7 @@ func (s *Server) makeUploadLink(w http.ResponseWriter, r *http.Request) error {
 		}
 		link.Site = string(sites[0])
 	}
-	var warnings []warning
+	var warnings []rest.Warning
 	if in.Gate != nil {
 		if in.Gate, warnings, err = s.readGateField(r.Context(), in.Gate); err != nil {
 			return err
@@ -79,17 +79,17 @@ func (s *Server) makeUploadLink(w http.ResponseWriter, r *http.Request) error {
 	}
 	noteVideo(r, v.ID)
 	link.Video = v.ID
-	link, secret, err := s.Accounts.AddLink(Caller(r.Context()), link, life)
+	link, secret, err := s.Accounts.AddLink(account.CallerOf(r.Context()), link, life)
 	if err != nil {
 		return err
 	}
-	noteDetail(r, map[string]string{"upload_link": link.ID, "site": link.Site})
+	rest.NoteDetail(r, map[string]string{"upload_link": link.ID, "site": link.Site})
 	return rest.Send(w, http.StatusCreated, struct {
-		ID        string        `json:"id"`
-		URL       string        `json:"url"`
-		Video     model.VideoID `json:"video"`
-		ExpiresAt time.Time     `json:"expires_at"`
-		Warnings  []warning     `json:"warnings,omitempty"`
+		ID        string         `json:"id"`
+		URL       string         `json:"url"`
+		Video     model.VideoID  `json:"video"`
+		ExpiresAt time.Time      `json:"expires_at"`
+		Warnings  []rest.Warning `json:"warnings,omitempty"`
 	}{link.ID, strings.TrimSuffix(s.pageURL(r), "/") + uploadsPath + "?" + linkParam + "=" + secret, v.ID, link.Until, warnings})
 }
 

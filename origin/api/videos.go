@@ -59,7 +59,7 @@ const maxSearch = 500
 // listVideos answers GET /v1/videos, newest first.
 func (s *Server) listVideos(w http.ResponseWriter, r *http.Request) error {
 	const op = "origin/api.listVideos"
-	size, token, err := pageQuery(r, "state", "q", "series", "external_id", "order", "plays_days")
+	size, token, err := rest.PageQuery(r, "state", "q", "series", "external_id", "order", "plays_days")
 	if err != nil {
 		return err
 	}
@@ -90,11 +90,11 @@ func (s *Server) listVideos(w http.ResponseWriter, r *http.Request) error {
 	if len(plays) > 0 {
 		more["plays"] = plays
 	}
-	return sendListWith(w, "videos", page.Videos, page.Next, more)
+	return rest.SendListWith(w, "videos", page.Videos, page.Next, more)
 }
 
 // readNewVideo reads {title, gate?} and the other fields of a PATCH.
-func (s *Server) readNewVideo(w http.ResponseWriter, r *http.Request) (v model.Video, warnings []warning, err error) {
+func (s *Server) readNewVideo(w http.ResponseWriter, r *http.Request) (v model.Video, warnings []rest.Warning, err error) {
 	var in videoFields
 	if err := rest.ReadJSON(w, r, &in); err != nil {
 		return v, nil, err
@@ -103,14 +103,14 @@ func (s *Server) readNewVideo(w http.ResponseWriter, r *http.Request) (v model.V
 }
 
 // newVideo checks the fields of a new video.
-func (s *Server) newVideo(r *http.Request, in videoFields) (v model.Video, warnings []warning, err error) {
+func (s *Server) newVideo(r *http.Request, in videoFields) (v model.Video, warnings []rest.Warning, err error) {
 	v.Creator = Creator(r.Context())
 	if in.Title == nil {
 		in.Title = new(string) // refused, because a new video needs a title
 	}
 	e, err := in.edit(r.Context())
 	if err == nil {
-		err = s.checkTrailer(r.Context(), in.Trailer.value, model.Video{Creator: v.Creator, Series: in.Series.value})
+		err = s.checkTrailer(r.Context(), in.Trailer.Value, model.Video{Creator: v.Creator, Series: in.Series.Value})
 	}
 	if err == nil {
 		err = videometa.Apply(&v, e, time.Now())
@@ -141,7 +141,7 @@ func (s *Server) createVideo(w http.ResponseWriter, r *http.Request) error {
 // videoWithWarnings is the answer to a request that has set a gate.
 type videoWithWarnings struct {
 	model.Video
-	Warnings []warning `json:"warnings,omitempty"`
+	Warnings []rest.Warning `json:"warnings,omitempty"`
 }
 
 // getVideo answers GET /v1/videos/{video}.
@@ -184,14 +184,14 @@ func (s *Server) replace(w http.ResponseWriter, r *http.Request) error {
 }
 
 // replacementWarnings warns a creator who sets a gate that may be meant for a file that is not ready yet.
-func (s *Server) replacementWarnings(ctx context.Context, v model.Video) []warning {
+func (s *Server) replacementWarnings(ctx context.Context, v model.Video) []rest.Warning {
 	if v.Replacement == "" || !v.Playable {
 		return nil
 	}
 	if _, err := s.Videos.Get(ctx, v.Replacement); err != nil { // it was given up
 		return nil
 	}
-	return []warning{{Detail: "the video's new file is not ready yet: until it is, this gate applies to the old file"}}
+	return []rest.Warning{{Detail: "the video's new file is not ready yet: until it is, this gate applies to the old file"}}
 }
 
 // dropPrevious answers POST /v1/videos/{video}:dropPrevious.

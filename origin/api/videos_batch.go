@@ -11,6 +11,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/obs"
+	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/rest"
 )
@@ -53,10 +54,10 @@ func (s *Server) batch(w http.ResponseWriter, r *http.Request) error {
 	var e model.VideoEdit
 	if in.Patch != nil {
 		if e, err = in.Patch.edit(r.Context()); err != nil {
-			return below("/patch", err)
+			return rest.Below("/patch", err)
 		}
 	}
-	var warnings []warning
+	var warnings []rest.Warning
 	if in.Gate != nil {
 		if in.Gate, warnings, err = s.readGateField(r.Context(), in.Gate); err != nil {
 			return err
@@ -84,7 +85,7 @@ func (s *Server) batch(w http.ResponseWriter, r *http.Request) error {
 	for i, id := range in.Videos {
 		g.Go(func() error {
 			results[i].Video = id
-			lines[i] = catalog.Line{Actor: Caller(r.Context()).Actor(), Action: "video.update", Video: firstOf("", string(id)), Outcome: "done", Request: obs.RequestID(r.Context())}
+			lines[i] = catalog.Line{Actor: account.CallerOf(r.Context()).Actor(), Action: "video.update", Video: firstOf("", string(id)), Outcome: "done", Request: obs.RequestID(r.Context())}
 			if err := change(r.Context(), i, id); err != nil {
 				p := fault.ProblemOf(err)
 				results[i].Problem, lines[i].Outcome = &p, fault.KindOf(err).String()
@@ -99,7 +100,7 @@ func (s *Server) batch(w http.ResponseWriter, r *http.Request) error {
 		return fault.Wrap(op, err)
 	}
 	return rest.Send(w, http.StatusOK, struct {
-		Results  []batchResult `json:"results"`
-		Warnings []warning     `json:"warnings,omitempty"`
+		Results  []batchResult  `json:"results"`
+		Warnings []rest.Warning `json:"warnings,omitempty"`
 	}{results, warnings})
 }

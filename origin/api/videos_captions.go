@@ -47,7 +47,7 @@ func (s *Server) listCaptions(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return sendListWith(w, "captions", v.TextTracks(), "", map[string]any{"pending": v.CaptionsPending})
+	return rest.SendListWith(w, "captions", v.TextTracks(), "", map[string]any{"pending": v.CaptionsPending})
 }
 
 // addCaptions answers POST /v1/videos/{video}/captions?language=&label=. The body is the file.
@@ -124,7 +124,7 @@ func (s *Server) deleteCaptions(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return noContent(w, s.Captions.Remove(r.Context(), id, r.PathValue("captions")))
+	return rest.NoContent(w, s.Captions.Remove(r.Context(), id, r.PathValue("captions")))
 }
 
 // captionsIn reads the parameters and the file of a request.

@@ -127,7 +127,7 @@ func titleWith(base, suffix string) string {
 // sendExcerpt answers with a record that waits for its excerpt, and notes the times in the audit log.
 func sendExcerpt(w http.ResponseWriter, r *http.Request, v model.Video) error {
 	seconds := func(at float64) string { return strconv.FormatFloat(at, 'f', 3, 64) }
-	noteDetail(r, map[string]string{"from_seconds": seconds(v.Excerpt.From), "to_seconds": seconds(v.Excerpt.To), "into": string(v.ID)})
+	rest.NoteDetail(r, map[string]string{"from_seconds": seconds(v.Excerpt.From), "to_seconds": seconds(v.Excerpt.To), "into": string(v.ID)})
 	w.Header().Set("Location", "/v1/videos/"+string(v.ID))
 	return rest.Send(w, http.StatusCreated, v)
 }

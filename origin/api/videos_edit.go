@@ -1,7 +1,6 @@
 package api
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"net/http"
@@ -10,66 +9,45 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/rest"
 )
 
-// optional is a field that may be left out. Null sets it to its zero value, as in a JSON merge patch
-// (RFC 7396).
-type optional[T any] struct {
-	given bool
-	value T
-}
-
-// UnmarshalJSON is called only if the field is there.
-func (o *optional[T]) UnmarshalJSON(b []byte) error {
-	o.given = true
-	dec := json.NewDecoder(bytes.NewReader(b))
-	dec.DisallowUnknownFields()
-	return dec.Decode(&o.value)
-}
-
-func (o optional[T]) pointer() *T {
-	if !o.given {
-		return nil
-	}
-	return &o.value
-}
-
 // videoFields are what creators say about a video, in the body of a request.
 type videoFields struct {
-	Title         *string                      `json:"title"` // null changes nothing, here and for listed
-	Description   optional[string]             `json:"description"`
-	Listed        *bool                        `json:"listed"`
-	ExternalID    optional[string]             `json:"external_id"`
-	Chapters      optional[[]model.Chapter]    `json:"chapters"`
-	Series        optional[model.SeriesID]     `json:"series"`
-	Trailer       optional[model.VideoID]      `json:"trailer"`
-	Free          *bool                        `json:"free"`
-	Metadata      optional[map[string]*string] `json:"metadata"`
-	PublishAt     optional[string]             `json:"publish_at"`
-	Announce      *bool                        `json:"announce"`
-	AV1           *bool                        `json:"av1"`
-	Trace         *bool                        `json:"trace"`
-	ViewerOverlay *bool                        `json:"viewer_overlay"`
-	Gate          json.RawMessage              `json:"gate"` // of a new video
+	Title         *string                           `json:"title"` // null changes nothing, here and for listed
+	Description   rest.Optional[string]             `json:"description"`
+	Listed        *bool                             `json:"listed"`
+	ExternalID    rest.Optional[string]             `json:"external_id"`
+	Chapters      rest.Optional[[]model.Chapter]    `json:"chapters"`
+	Series        rest.Optional[model.SeriesID]     `json:"series"`
+	Trailer       rest.Optional[model.VideoID]      `json:"trailer"`
+	Free          *bool                             `json:"free"`
+	Metadata      rest.Optional[map[string]*string] `json:"metadata"`
+	PublishAt     rest.Optional[string]             `json:"publish_at"`
+	Announce      *bool                             `json:"announce"`
+	AV1           *bool                             `json:"av1"`
+	Trace         *bool                             `json:"trace"`
+	ViewerOverlay *bool                             `json:"viewer_overlay"`
+	Gate          json.RawMessage                   `json:"gate"` // of a new video
 }
 
 // edit returns the change that the fields ask for. Metadata is merged key by key; null removes a key,
 // or all of them. Test keys do not see series, so they cannot put a video into one.
 func (f videoFields) edit(ctx context.Context) (model.VideoEdit, error) {
 	const op = "origin/api.edit"
-	e := model.VideoEdit{Title: f.Title, Description: f.Description.pointer(), Listed: f.Listed, ExternalID: f.ExternalID.pointer(),
-		Chapters: f.Chapters.pointer(), Series: f.Series.pointer(), Free: f.Free, Announce: f.Announce, AV1: f.AV1,
+	e := model.VideoEdit{Title: f.Title, Description: f.Description.Pointer(), Listed: f.Listed, ExternalID: f.ExternalID.Pointer(),
+		Chapters: f.Chapters.Pointer(), Series: f.Series.Pointer(), Free: f.Free, Announce: f.Announce, AV1: f.AV1,
 		Trace: f.Trace, ViewerOverlay: f.ViewerOverlay,
-		Trailer: f.Trailer.pointer(), Metadata: f.Metadata.value, ClearMetadata: f.Metadata.given && f.Metadata.value == nil}
-	if f.Series.value != "" && Caller(ctx).Test {
+		Trailer: f.Trailer.Pointer(), Metadata: f.Metadata.Value, ClearMetadata: f.Metadata.Given && f.Metadata.Value == nil}
+	if f.Series.Value != "" && account.CallerOf(ctx).Test {
 		return e, fault.At(op, fault.Forbidden, "/series", "test keys may not use series: use a live key")
 	}
-	if !f.PublishAt.given {
+	if !f.PublishAt.Given {
 		return e, nil
 	}
 	e.PublishAt = &time.Time{}
-	if text := f.PublishAt.value; text != "" {
+	if text := f.PublishAt.Value; text != "" {
 		at, err := time.Parse(time.RFC3339, text)
 		if err != nil {
 			return e, fault.At(op, fault.Invalid, "/publish_at", "%.40q: want a time such as 2027-01-15T18:00:00Z, or null", text)

@@ -27,9 +27,9 @@ const (
 
 // offerFields are the fields of an offer in the body of a request.
 type offerFields struct {
-	URL   optional[string] `json:"url"`
-	Words optional[string] `json:"words"`
-	Sales optional[[]struct {
+	URL   rest.Optional[string] `json:"url"`
+	Words rest.Optional[string] `json:"words"`
+	Sales rest.Optional[[]struct {
 		Chain    model.ChainID `json:"chain"`
 		Contract string        `json:"contract"`
 	}] `json:"sales"`
@@ -37,11 +37,11 @@ type offerFields struct {
 }
 
 func (in offerFields) offer() (model.Offer, error) {
-	offer := model.Offer{URL: weburl.Complete(in.URL.value), Words: strings.TrimSpace(in.Words.value)}
-	for i, given := range in.Sales.value {
+	offer := model.Offer{URL: weburl.Complete(in.URL.Value), Words: strings.TrimSpace(in.Words.Value)}
+	for i, given := range in.Sales.Value {
 		a, err := evm.ParseAddress(given.Contract)
 		if err != nil {
-			return offer, below(fmt.Sprintf("/sales/%d/contract", i), err)
+			return offer, rest.Below(fmt.Sprintf("/sales/%d/contract", i), err)
 		}
 		offer.Sales = append(offer.Sales, model.SaleRef{Chain: given.Chain, Contract: a})
 	}
@@ -50,8 +50,8 @@ func (in offerFields) offer() (model.Offer, error) {
 
 type offerAnswer struct {
 	*model.Offer
-	Inherited []string  `json:"inherited,omitempty"`
-	Warnings  []warning `json:"warnings,omitempty"`
+	Inherited []string       `json:"inherited,omitempty"`
+	Warnings  []rest.Warning `json:"warnings,omitempty"`
 }
 
 // putOffer answers PUT /v1/videos/{video}/offer {url, words, sales}.
@@ -133,13 +133,13 @@ func (s *Server) salesOf(ctx context.Context, refs []model.SaleRef) ([]model.Sal
 
 // checkSales rejects contracts that are not sales, and warns about sales that cannot sell. Without a
 // watcher it only warns, as for gates.
-func (s *Server) checkSales(ctx context.Context, refs []model.SaleRef) (out []warning, err error) {
+func (s *Server) checkSales(ctx context.Context, refs []model.SaleRef) (out []rest.Warning, err error) {
 	if len(refs) == 0 {
 		return nil, nil
 	}
 	sales, err := s.salesOf(ctx, refs)
 	if err != nil {
-		return []warning{{Field: "/sales", Detail: "the sales were not checked because no watcher could read them (" + fault.Public(err) + ")"}}, nil
+		return []rest.Warning{{Field: "/sales", Detail: "the sales were not checked because no watcher could read them (" + fault.Public(err) + ")"}}, nil
 	}
 	for i, ref := range refs {
 		at := fmt.Sprintf("/sales/%d", i)
@@ -148,9 +148,9 @@ func (s *Server) checkSales(ctx context.Context, refs []model.SaleRef) (out []wa
 		case n < 0:
 			return nil, fault.At("origin/api.checkSales", fault.Invalid, at, "there is no sale at %s on chain %d: make one with 'streamgate contract sell'", evm.Checksum(ref.Contract), ref.Chain)
 		case !sales[n].CanMint:
-			out = append(out, warning{at, "the sale may not mint passes yet: streamgate contract grant-role " + evm.Checksum(sales[n].Pass) + " minter " + evm.Checksum(ref.Contract)})
+			out = append(out, rest.Warning{Field: at, Detail: "the sale may not mint passes yet: streamgate contract grant-role " + evm.Checksum(sales[n].Pass) + " minter " + evm.Checksum(ref.Contract)})
 		case !sales[n].Open:
-			out = append(out, warning{at, "the sale is over or sold out"})
+			out = append(out, rest.Warning{Field: at, Detail: "the sale is over or sold out"})
 		}
 	}
 	return out, nil
@@ -189,5 +189,5 @@ func (s *Server) deleteOffer(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	_, err = s.Videos.SetOffer(r.Context(), id, nil)
-	return noContent(w, err)
+	return rest.NoContent(w, err)
 }

@@ -1,10 +1,7 @@
 package api
 
 import (
-	"bytes"
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
 	"errors"
 	"io"
 	"mime"
@@ -49,7 +46,7 @@ func (s *Server) getPoster(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	sendJPEG(w, r, jpeg)
+	rest.SendJPEG(w, r, jpeg)
 	return nil
 }
 
@@ -67,20 +64,8 @@ func (s *Server) getFrame(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	sendJPEG(w, r, jpeg)
+	rest.SendJPEG(w, r, jpeg)
 	return nil
-}
-
-func sendJPEG(w http.ResponseWriter, r *http.Request, jpeg []byte) {
-	h := w.Header()
-	h.Set("Content-Type", "image/jpeg")
-	sum := sha256.Sum256(jpeg)
-	h.Set("ETag", `"`+hex.EncodeToString(sum[:16])+`"`)
-	h.Set("Cache-Control", "private, no-cache")
-	if r.URL.Query().Has("version") { // a new poster or file comes with a new version of the video
-		h.Set("Cache-Control", "private, max-age=604800")
-	}
-	http.ServeContent(w, r, "", time.Time{}, bytes.NewReader(jpeg))
 }
 
 // putPoster answers PUT /v1/videos/{video}/poster. The body is a picture, or {at_seconds} to take a frame of the video.
@@ -106,13 +91,13 @@ func (s *Server) putPoster(w http.ResponseWriter, r *http.Request) error {
 			return fault.At("origin/api.putPoster", fault.Invalid, "/at_seconds", "want the time of a frame in seconds, or a picture as the body")
 		}
 		err = s.Posters.ChooseFrame(ctx, id, time.Duration(*in.At*float64(time.Second)))
-		return noContent(w, err)
+		return rest.NoContent(w, err)
 	}
 	picture, err := readPicture(w, r)
 	if err != nil {
 		return err
 	}
-	return noContent(w, s.Posters.ChoosePicture(ctx, id, picture))
+	return rest.NoContent(w, s.Posters.ChoosePicture(ctx, id, picture))
 }
 
 func withPosterTime(w http.ResponseWriter, r *http.Request) (context.Context, context.CancelFunc) {
@@ -137,12 +122,5 @@ func (s *Server) deletePoster(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return noContent(w, s.Posters.Unchoose(r.Context(), id))
-}
-
-func noContent(w http.ResponseWriter, err error) error {
-	if err == nil {
-		w.WriteHeader(http.StatusNoContent)
-	}
-	return err
+	return rest.NoContent(w, s.Posters.Unchoose(r.Context(), id))
 }

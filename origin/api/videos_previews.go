@@ -72,13 +72,13 @@ func (s *Server) startPreview(w http.ResponseWriter, r *http.Request) error {
 		return fault.At(op, fault.Conflict, "/as", "everybody may watch this video, so nobody is refused or cut off")
 	}
 	client, _ := netip.ParseAddrPort(r.RemoteAddr) // without it, any edge will do
-	p, err := s.Previews.StartPreview(r.Context(), Caller(r.Context()), model.PreviewGrant{Video: id, Member: Caller(r.Context()).Actor(), As: in.As, Browser: receipt.BrowserOf(r.Header)}, studioOf(r), client.Addr())
+	p, err := s.Previews.StartPreview(r.Context(), account.CallerOf(r.Context()), model.PreviewGrant{Video: id, Member: account.CallerOf(r.Context()).Actor(), As: in.As, Browser: receipt.BrowserOf(r.Header)}, studioOf(r), client.Addr())
 	if err == nil {
 		err = s.confirm(r.Context(), account.VideosWrite)
 	}
 	if err != nil {
 		return err
 	}
-	noteDetail(r, map[string]string{"preview": string(p.ID)})
+	rest.NoteDetail(r, map[string]string{"preview": string(p.ID)})
 	return rest.Send(w, http.StatusCreated, p)
 }

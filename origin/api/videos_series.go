@@ -35,55 +35,55 @@ type seriesPages interface {
 
 // seriesFields are the fields of a series in the body of a request.
 type seriesFields struct {
-	Title       optional[string]          `json:"title"`
-	Description optional[string]          `json:"description"`
-	Gate        optional[json.RawMessage] `json:"gate"`
-	Visibility  *model.SeriesVisibility   `json:"visibility"`
-	Trailer     optional[model.VideoID]   `json:"trailer"`
-	Videos      []model.VideoID           `json:"videos"`
+	Title       rest.Optional[string]          `json:"title"`
+	Description rest.Optional[string]          `json:"description"`
+	Gate        rest.Optional[json.RawMessage] `json:"gate"`
+	Visibility  *model.SeriesVisibility        `json:"visibility"`
+	Trailer     rest.Optional[model.VideoID]   `json:"trailer"`
+	Videos      []model.VideoID                `json:"videos"`
 }
 
 // readSeriesEdit returns the change that the body of a request asks for.
-func (s *Server) readSeriesEdit(w http.ResponseWriter, r *http.Request) (edit func(*model.Series) error, warnings []warning, err error) {
+func (s *Server) readSeriesEdit(w http.ResponseWriter, r *http.Request) (edit func(*model.Series) error, warnings []rest.Warning, err error) {
 	var in seriesFields
 	if err := rest.ReadJSON(w, r, &in); err != nil {
 		return nil, nil, err
 	}
-	if in.Title.given || r.Method == http.MethodPost {
-		if err := title.Check("/title", in.Title.value); err != nil {
+	if in.Title.Given || r.Method == http.MethodPost {
+		if err := title.Check("/title", in.Title.Value); err != nil {
 			return nil, nil, err
 		}
 	}
-	if err := videometa.Check(model.Video{PublicDetails: model.PublicDetails{Description: in.Description.value}}); err != nil {
+	if err := videometa.Check(model.Video{PublicDetails: model.PublicDetails{Description: in.Description.Value}}); err != nil {
 		return nil, nil, err
 	}
 	if v := in.Visibility; v != nil && *v != model.SeriesByLink && !v.Named() {
 		return nil, nil, fault.At("origin/api.readSeriesEdit", fault.Invalid, "/visibility", "%.40q: want link, episodes or public", string(*v))
 	}
 	var gate json.RawMessage
-	if in.Gate.value != nil && string(in.Gate.value) != "null" {
-		if gate, warnings, err = s.readGateField(r.Context(), in.Gate.value); err != nil {
+	if in.Gate.Value != nil && string(in.Gate.Value) != "null" {
+		if gate, warnings, err = s.readGateField(r.Context(), in.Gate.Value); err != nil {
 			return nil, nil, err
 		}
 	}
 	return func(one *model.Series) error {
-		if in.Title.given {
-			one.Title = in.Title.value
+		if in.Title.Given {
+			one.Title = in.Title.Value
 		}
-		if in.Description.given {
-			one.Description = in.Description.value
+		if in.Description.Given {
+			one.Description = in.Description.Value
 		}
-		if in.Gate.given {
+		if in.Gate.Given {
 			one.Gate = gate
 		}
 		if in.Visibility != nil {
 			one.Visibility = *in.Visibility
 		}
-		if in.Trailer.given {
-			if err := s.checkSeriesTrailer(r.Context(), in.Trailer.value, *one); err != nil {
+		if in.Trailer.Given {
+			if err := s.checkSeriesTrailer(r.Context(), in.Trailer.Value, *one); err != nil {
 				return err
 			}
-			one.Trailer = in.Trailer.value
+			one.Trailer = in.Trailer.Value
 		}
 		if len(in.Videos) == 0 {
 			return nil
@@ -94,8 +94,8 @@ func (s *Server) readSeriesEdit(w http.ResponseWriter, r *http.Request) (edit fu
 
 type seriesAnswer struct {
 	model.Series
-	WatchURL string    `json:"watch_url,omitempty"`
-	Warnings []warning `json:"warnings,omitempty"`
+	WatchURL string         `json:"watch_url,omitempty"`
+	Warnings []rest.Warning `json:"warnings,omitempty"`
 }
 
 // briefSeries returns a series as lists have it, without its videos.
@@ -109,7 +109,7 @@ func (s *Server) briefSeries(one model.Series) seriesAnswer {
 }
 
 // sendSeries answers with a series and its videos in order.
-func (s *Server) sendSeries(w http.ResponseWriter, status int, one model.Series, warnings []warning) error {
+func (s *Server) sendSeries(w http.ResponseWriter, status int, one model.Series, warnings []rest.Warning) error {
 	videos, _, err := s.Series.Order(one)
 	if err != nil {
 		return err
@@ -129,7 +129,7 @@ func (s *Server) listSeries(w http.ResponseWriter, r *http.Request) error {
 	for i, one := range all {
 		out[i] = s.briefSeries(one)
 	}
-	return listOf(w, r, "series", out, func(one seriesAnswer) string { return string(one.ID) })
+	return rest.ListOf(w, r, "series", out, func(one seriesAnswer) string { return string(one.ID) })
 }
 
 // createSeries answers POST /v1/series {title, description?, gate?, visibility?, trailer?}.
@@ -178,5 +178,5 @@ func (s *Server) patchSeries(w http.ResponseWriter, r *http.Request) error {
 
 // deleteSeries answers DELETE /v1/series/{series}. The videos stay.
 func (s *Server) deleteSeries(w http.ResponseWriter, r *http.Request) error {
-	return noContent(w, s.Series.Delete(r.Context(), seriesID(r)))
+	return rest.NoContent(w, s.Series.Delete(r.Context(), seriesID(r)))
 }

@@ -34,7 +34,7 @@ func (s *Server) sessions(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return listWith(w, r, "sessions", all.Sessions, func(s Session) string { return string(s.Session) },
+	return rest.ListWith(w, r, "sessions", all.Sessions, func(s Session) string { return string(s.Session) },
 		map[string]any{"missing": names(all.Missing), "truncated": names(all.Truncated)})
 }
 

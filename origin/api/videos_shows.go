@@ -10,6 +10,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/catalog"
+	"github.com/streamgate/streamgate/origin/rest"
 )
 
 // Shows runs live shows; *live.Shows implements it. Its methods fail with NotFound for a video that is not a show.
@@ -33,7 +34,7 @@ type Shows interface {
 
 // listShows answers GET /v1/shows, newest first.
 func (s *Server) listShows(w http.ResponseWriter, r *http.Request) error {
-	size, token, err := pageQuery(r)
+	size, token, err := rest.PageQuery(r)
 	if err != nil {
 		return err
 	}
@@ -45,11 +46,11 @@ func (s *Server) listShows(w http.ResponseWriter, r *http.Request) error {
 	for i, v := range page.Videos {
 		shows[i] = s.showStatus(v, "")
 	}
-	return sendList(w, "shows", shows, page.Next)
+	return rest.SendList(w, "shows", shows, page.Next)
 }
 
 func (s *Server) newStreamKey(ctx context.Context, id model.VideoID) (string, error) {
-	key, err := s.Shows.ResetKey(ctx, id, Caller(ctx).Maker())
+	key, err := s.Shows.ResetKey(ctx, id, account.CallerOf(ctx).Maker())
 	if err != nil {
 		return "", err
 	}

@@ -105,7 +105,7 @@ func (s *Server) createShow(w http.ResponseWriter, r *http.Request) error {
 	noteVideo(r, v.ID)
 	key := ""
 	if in.ReuseKey != "" {
-		noteDetail(r, map[string]string{"reuse_key": string(in.ReuseKey)})
+		rest.NoteDetail(r, map[string]string{"reuse_key": string(in.ReuseKey)})
 		err = s.reuseKey(ctx, in.ReuseKey, v.ID)
 	} else {
 		key, err = s.newStreamKey(ctx, v.ID)

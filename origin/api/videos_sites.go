@@ -49,7 +49,7 @@ func (s *Server) sendVideoSites(w http.ResponseWriter, r *http.Request, v model.
 	if err != nil {
 		return err
 	}
-	return rest.Send(w, http.StatusOK, videoSites{Sites: listed(v.Sites), AllVideos: listed(common)})
+	return rest.Send(w, http.StatusOK, videoSites{Sites: rest.Listed(v.Sites), AllVideos: rest.Listed(common)})
 }
 
 // getSites answers GET /v1/sites with the sites for all videos of the creator.
@@ -58,7 +58,7 @@ func (s *Server) getSites(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return rest.Send(w, http.StatusOK, map[string][]model.Site{"sites": listed(sites)})
+	return rest.Send(w, http.StatusOK, map[string][]model.Site{"sites": rest.Listed(sites)})
 }
 
 // putSites answers PUT /v1/sites {sites}.
@@ -70,7 +70,7 @@ func (s *Server) putSites(w http.ResponseWriter, r *http.Request) error {
 	if err := s.Videos.SetCommonSites(r.Context(), Creator(r.Context()), sites); err != nil {
 		return err
 	}
-	return rest.Send(w, http.StatusOK, map[string][]model.Site{"sites": listed(sites)})
+	return rest.Send(w, http.StatusOK, map[string][]model.Site{"sites": rest.Listed(sites)})
 }
 
 func readSites(w http.ResponseWriter, r *http.Request) ([]model.Site, error) {

@@ -3,7 +3,6 @@ package api
 import (
 	"cmp"
 	"context"
-	"mime"
 	"net/http"
 	"strconv"
 
@@ -36,7 +35,7 @@ const (
 
 // periodIn reads ?days= or ?from=&to=. It refuses all other parameters but those in others.
 func (s *Server) periodIn(r *http.Request, others ...string) (statistics.Period, error) {
-	days, err := numberIn(r, "days", statistics.MaxDays, defaultDays, append(others, "from", "to")...)
+	days, err := rest.NumberIn(r, "days", statistics.MaxDays, defaultDays, append(others, "from", "to")...)
 	q := r.URL.Query()
 	switch {
 	case err != nil:
@@ -79,7 +78,7 @@ func (s *Server) eraseStatistics(w http.ResponseWriter, r *http.Request) error {
 	if _, err := s.Videos.Get(r.Context(), id); err != nil {
 		return err
 	}
-	return noContent(w, s.Statistics.Erase(id))
+	return rest.NoContent(w, s.Statistics.Erase(id))
 }
 
 // analyticsQuery reads the period, the video and the order. It refuses all other parameters but those in others.
@@ -111,7 +110,7 @@ func (s *Server) analytics(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	q.Top, err = numberIn(r, "top", maxTop, defaultTop, "video", "days", "from", "to", "order", "by", "format")
+	q.Top, err = rest.NumberIn(r, "top", maxTop, defaultTop, "video", "days", "from", "to", "order", "by", "format")
 	if err != nil {
 		return err
 	}
@@ -142,15 +141,8 @@ func (s *Server) sendCSV(w http.ResponseWriter, r *http.Request, others ...strin
 	if err != nil {
 		return err
 	}
-	sendCSVFile(w, name, csv)
+	rest.SendCSVFile(w, name, csv)
 	return nil
-}
-
-func sendCSVFile(w http.ResponseWriter, name string, csv []byte) {
-	w.Header().Set("Content-Type", "text/csv; charset=utf-8")
-	w.Header().Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": name}))
-	w.Header().Set("Content-Length", strconv.Itoa(len(csv)))
-	_, _ = w.Write(csv) // fails only if the client has left
 }
 
 // playsOf returns the plays of some videos in the last ?plays_days= days, or nil without that parameter.
@@ -163,7 +155,7 @@ func (s *Server) playsOf(r *http.Request, videos []model.Video) (map[model.Video
 	if err != nil || days < 1 || days > statistics.MaxDays {
 		return nil, fault.At("origin/api.playsOf", fault.Invalid, "plays_days", "%.20q: want 1 to %d", text, statistics.MaxDays)
 	}
-	if err := needScope(Caller(r.Context()), account.SessionsRead); err != nil {
+	if err := needScope(account.CallerOf(r.Context()), account.SessionsRead); err != nil {
 		return nil, err
 	}
 	ids := make([]model.VideoID, len(videos))

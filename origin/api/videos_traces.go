@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/leaks"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/customers"
@@ -36,11 +37,11 @@ func (s *Server) startTrace(w http.ResponseWriter, r *http.Request) error {
 	if err := rest.ReadJSON(w, r, &in); err != nil {
 		return err
 	}
-	t, err := s.Traces.Start(r.Context(), id, in.Size, Caller(r.Context()).Actor())
+	t, err := s.Traces.Start(r.Context(), id, in.Size, account.CallerOf(r.Context()).Actor())
 	if err != nil {
 		return err
 	}
-	noteDetail(r, map[string]string{"trace": t.ID})
+	rest.NoteDetail(r, map[string]string{"trace": t.ID})
 	w.Header().Set("Location", "/v1/videos/"+string(id)+"/traces/"+t.ID)
 	return s.sendTrace(w, r, http.StatusCreated, t)
 }
@@ -93,7 +94,7 @@ func (s *Server) deleteTrace(w http.ResponseWriter, r *http.Request) error {
 
 func (s *Server) sendTrace(w http.ResponseWriter, r *http.Request, status int, t leaks.Trace) error {
 	out := traceBody{Trace: t, Matches: []traceMatch{}}
-	if len(t.Matches) == 0 || Caller(r.Context()).Test { // customers and names are live data
+	if len(t.Matches) == 0 || account.CallerOf(r.Context()).Test { // customers and names are live data
 		for _, m := range t.Matches {
 			out.Matches = append(out.Matches, traceMatch{Match: m})
 		}

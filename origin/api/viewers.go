@@ -35,7 +35,7 @@ func presentLink(l siteviewer.Link) viewerLink {
 // viewerSite returns the site for whose viewers a request is: that of the key, or the one that the request names.
 func viewerSite(r *http.Request, field, given string) (model.Site, error) {
 	const op = "origin/api.viewerSite"
-	own := Caller(r.Context()).Site
+	own := account.CallerOf(r.Context()).Site
 	if given == "" && own != "" {
 		return own, nil
 	}
@@ -75,7 +75,7 @@ func (s *Server) prepareViewerLink(w http.ResponseWriter, r *http.Request) error
 	}
 	wallet, err := evm.ParseAddress(in.Address)
 	if err != nil {
-		return below("/address", err)
+		return rest.Below("/address", err)
 	}
 	life, err := lifetime(in.ExpiresIn)
 	if err != nil {
@@ -108,7 +108,7 @@ func (s *Server) linkViewer(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	l, err := s.Viewers.Add(r.Context(), at, in.ExternalID, Caller(r.Context()).Actor(), in.Message, in.Signature, in.Claim)
+	l, err := s.Viewers.Add(r.Context(), at, in.ExternalID, account.CallerOf(r.Context()).Actor(), in.Message, in.Signature, in.Claim)
 	if err != nil {
 		return err
 	}
@@ -117,18 +117,18 @@ func (s *Server) linkViewer(w http.ResponseWriter, r *http.Request) error {
 }
 
 func noteLink(r *http.Request, l siteviewer.Link) {
-	noteDetail(r, map[string]string{"link": string(l.ID), "site": string(l.Site), "external_id": l.Account, "wallet": evm.Checksum(l.Wallet)})
+	rest.NoteDetail(r, map[string]string{"link": string(l.ID), "site": string(l.Site), "external_id": l.Account, "wallet": evm.Checksum(l.Wallet)})
 }
 
 // viewerLinks answers GET /v1/viewer_links?external_id=&site=.
 func (s *Server) viewerLinks(w http.ResponseWriter, r *http.Request) error {
-	size, token, err := pageQuery(r, "external_id", "site")
+	size, token, err := rest.PageQuery(r, "external_id", "site")
 	if err != nil {
 		return err
 	}
 	query := r.URL.Query()
 	q := siteviewer.Query{Account: query.Get("external_id"), Size: size, After: token}
-	if own := Caller(r.Context()).Site; own != "" || query.Has("site") || q.Account != "" {
+	if own := account.CallerOf(r.Context()).Site; own != "" || query.Has("site") || q.Account != "" {
 		if q.Site, err = viewerSite(r, "site", query.Get("site")); err != nil {
 			return err
 		}
@@ -141,12 +141,12 @@ func (s *Server) viewerLinks(w http.ResponseWriter, r *http.Request) error {
 	for i, l := range page.Links {
 		out[i] = presentLink(l)
 	}
-	return sendList(w, "links", out, page.Next)
+	return rest.SendList(w, "links", out, page.Next)
 }
 
 // endViewerLink answers DELETE /v1/viewer_links/{link}. Sessions that rest on the link end on every edge.
 func (s *Server) endViewerLink(w http.ResponseWriter, r *http.Request) error {
-	own := Caller(r.Context()).Site
+	own := account.CallerOf(r.Context()).Site
 	l, err := s.Viewers.End(r.Context(), model.LoginID(r.PathValue("link")), func(l siteviewer.Link) bool { return own == "" || l.Site == own })
 	if err != nil {
 		return err
@@ -173,7 +173,7 @@ func (s *Server) openViewerSession(w http.ResponseWriter, r *http.Request) error
 	if err != nil {
 		return err
 	}
-	visit := siteviewer.SessionRequest{Site: at, Account: in.ExternalID, Video: in.Video, By: Caller(r.Context())}
+	visit := siteviewer.SessionRequest{Site: at, Account: in.ExternalID, Video: in.Video, By: account.CallerOf(r.Context())}
 	if visit.Life, err = lifetime(in.ExpiresIn); err != nil {
 		return err
 	}
@@ -199,7 +199,7 @@ func (s *Server) openViewerSession(w http.ResponseWriter, r *http.Request) error
 		if !opened.Wallet.IsZero() { // public videos need no wallet
 			detail["wallet"] = evm.Checksum(opened.Wallet)
 		}
-		noteDetail(r, detail)
+		rest.NoteDetail(r, detail)
 		return rest.Send(w, http.StatusCreated, opened)
 	})(w, r)
 }

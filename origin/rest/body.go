@@ -94,3 +94,11 @@ func (t wrongMediaType) Problem() fault.Problem {
 	return fault.Problem{Type: fault.ProblemBase + "media-type", Title: http.StatusText(http.StatusUnsupportedMediaType),
 		Status: http.StatusUnsupportedMediaType, Detail: t.Error(), Field: "Content-Type"}
 }
+
+// NoContent answers with 204, unless it is given an error to return.
+func NoContent(w http.ResponseWriter, err error) error {
+	if err == nil {
+		w.WriteHeader(http.StatusNoContent)
+	}
+	return err
+}

@@ -144,3 +144,28 @@ func (r *Recorder) Status() int {
 	}
 	return r.code
 }
+
+// RefuseForeignPage refuses requests that pages of other sites, or of other hosts of this site, make
+// in the name of somebody who is signed in here.
+func RefuseForeignPage(r *http.Request) error {
+	var writes http.CrossOriginProtection // compares Sec-Fetch-Site, or Origin with Host; reads always pass
+	site := r.Header.Get("Sec-Fetch-Site")
+	if writes.Check(r) == nil && (site == "" || site == "same-origin" || site == "none") {
+		return nil
+	}
+	return fault.New("origin/rest.RefuseForeignPage", fault.Forbidden, "a page of another site made this request: the studio's cookie only works for pages of %s", r.Host)
+}
+
+type detailKey struct{}
+
+// WithDetail returns a context in which NoteDetail sets *detail.
+func WithDetail(ctx context.Context, detail *map[string]string) context.Context {
+	return context.WithValue(ctx, detailKey{}, detail)
+}
+
+// NoteDetail sets the detail of the request's audit line, if it has one.
+func NoteDetail(r *http.Request, detail map[string]string) {
+	if into, ok := r.Context().Value(detailKey{}).(*map[string]string); ok {
+		*into = detail
+	}
+}
