@@ -9,7 +9,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/api"
+	"github.com/streamgate/streamgate/origin/api/shop"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
@@ -95,7 +95,7 @@ func (p pages) PassVideos(ctx context.Context, pass model.TokenRef) (model.PassV
 }
 
 // Course returns what one pass opens by itself, in the order of its courses, and where another is offered.
-func (c cluster) Course(ctx context.Context, pass model.TokenRef, ended bool) (out api.Course, err error) {
+func (c cluster) Course(ctx context.Context, pass model.TokenRef, ended bool) (out shop.Course, err error) {
 	edge, hasEdge := strings.CutSuffix(c.watchURL(""), "/watch/")
 	if !hasEdge {
 		return out, nil
@@ -112,7 +112,7 @@ func (c cluster) Course(ctx context.Context, pass model.TokenRef, ended bool) (o
 	})
 	placed, err := c.catalog.InCourseOrder(ctx, opened)
 	for _, v := range placed {
-		out.Videos = append(out.Videos, api.CourseVideo{ID: v.ID, Title: v.Title, URL: edge + "/watch/" + string(v.ID), Course: v.Course.Title})
+		out.Videos = append(out.Videos, shop.CourseVideo{ID: v.ID, Title: v.Title, URL: edge + "/watch/" + string(v.ID), Course: v.Course.Title})
 	}
 	return out, err
 }

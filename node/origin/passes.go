@@ -11,7 +11,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/compat"
-	"github.com/streamgate/streamgate/origin/api"
+	"github.com/streamgate/streamgate/origin/api/shop"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 	"github.com/streamgate/streamgate/origin/shop/paymonitor"
 )
@@ -55,7 +55,7 @@ func (r *role) monitorPayments() {
 }
 
 // PassVideos lists the videos whose gates name a contract, newest first, except those of test keys.
-func (c cluster) PassVideos(ref model.TokenRef) (out []api.PassVideo) {
+func (c cluster) PassVideos(ref model.TokenRef) (out []shop.PassVideo) {
 	type use struct{ names, checksExpiry bool }
 	uses, page := map[string]use{}, c.watchURL("")
 	for _, v := range c.catalog.Gated() {
@@ -69,7 +69,7 @@ func (c cluster) PassVideos(ref model.TokenRef) (out []api.PassVideo) {
 		if !u.names || v.Test {
 			continue
 		}
-		one := api.PassVideo{ID: v.ID, Title: v.Title, ChecksExpiry: u.checksExpiry, Listed: v.Listed}
+		one := shop.PassVideo{ID: v.ID, Title: v.Title, ChecksExpiry: u.checksExpiry, Listed: v.Listed}
 		if v.Offer != nil {
 			one.Offer = *v.Offer
 		}

@@ -15,7 +15,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
-	"github.com/streamgate/streamgate/origin/api"
+	"github.com/streamgate/streamgate/origin/api/shop"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
@@ -48,10 +48,10 @@ func (c cluster) TokenDecimals(ctx context.Context, token model.TokenRef) (int, 
 // PrepareSale returns the transactions that make a sale: its deployment, and the role that lets it
 // mint. A random salt gives each sale an address of its own, which is known in advance. A retry with
 // the same idempotency key gets the same address, so the sale is deployed once.
-func (c cluster) PrepareSale(_ context.Context, s api.NewSale) (api.PreparedSale, error) {
+func (c cluster) PrepareSale(_ context.Context, s shop.NewSale) (shop.PreparedSale, error) {
 	code, err := saleCode(s.Pass, s.Terms, time.Now())
 	if err != nil {
-		return api.PreparedSale{}, err
+		return shop.PreparedSale{}, err
 	}
 	var salt model.Hash
 	_, _ = rand.Read(salt[:]) // never returns an error
@@ -61,17 +61,17 @@ func (c cluster) PrepareSale(_ context.Context, s api.NewSale) (api.PreparedSale
 	contract := operator.AddressOf(salt, code)
 	grant, err := operator.GrantRoleData("minter", contract)
 	if err != nil {
-		return api.PreparedSale{}, err
+		return shop.PreparedSale{}, err
 	}
-	return api.PreparedSale{Chain: s.Chain, Contract: evm.Checksum(contract), Transactions: []api.Transaction{
+	return shop.PreparedSale{Chain: s.Chain, Contract: evm.Checksum(contract), Transactions: []shop.Transaction{
 		c.SaleDeployment(s.Chain, append(salt[:], code...)),
 		{Chain: s.Chain, To: evm.Checksum(s.Pass), Data: "0x" + hex.EncodeToString(grant), Does: "lets the sale mint passes"},
 	}}, nil
 }
 
 // SaleDeployment returns the transaction that sends a salt and the code of a sale to the CREATE2 deployer.
-func (cluster) SaleDeployment(chain model.ChainID, data []byte) api.Transaction {
-	return api.Transaction{Chain: chain, To: evm.Checksum(chains.Factory()), Data: "0x" + hex.EncodeToString(data),
+func (cluster) SaleDeployment(chain model.ChainID, data []byte) shop.Transaction {
+	return shop.Transaction{Chain: chain, To: evm.Checksum(chains.Factory()), Data: "0x" + hex.EncodeToString(data),
 		Does: "deploys the sale"}
 }
 
@@ -92,9 +92,9 @@ func saleCode(pass model.Address, t passes.Terms, now time.Time) ([]byte, error)
 }
 
 // SaleActions returns the transactions with which the creator ends a sale and collects the money.
-func (c cluster) SaleActions(s model.Sale) api.SaleActions {
-	act := func(data []byte, does string) api.Transaction {
-		return api.Transaction{Chain: s.Chain, To: evm.Checksum(s.Contract), Data: "0x" + hex.EncodeToString(data), Does: does}
+func (c cluster) SaleActions(s model.Sale) shop.SaleActions {
+	act := func(data []byte, does string) shop.Transaction {
+		return shop.Transaction{Chain: s.Chain, To: evm.Checksum(s.Contract), Data: "0x" + hex.EncodeToString(data), Does: does}
 	}
-	return api.SaleActions{End: act(sale.EndData(), "ends the sale for good"), Collect: act(sale.CollectData(s.Creator), "sends the money to the creator")}
+	return shop.SaleActions{End: act(sale.EndData(), "ends the sale for good"), Collect: act(sale.CollectData(s.Creator), "sends the money to the creator")}
 }

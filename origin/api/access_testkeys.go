@@ -3,7 +3,6 @@ package api
 import (
 	"context"
 	"encoding/json"
-	"fmt"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
@@ -28,21 +27,6 @@ func (s *Server) parseGate(ctx context.Context, raw json.RawMessage) (json.RawMe
 		return gate, err
 	}
 	return gate, s.cfg.CheckTestGate(gate)
-}
-
-// checkTestOffer refuses sales on real networks in the offer of a test video, whoever sets it.
-func (s *Server) checkTestOffer(ctx context.Context, id model.VideoID, sales []model.SaleRef) error {
-	v, err := s.Videos.Get(ctx, id)
-	if err != nil || v.Creator != testStudio || s.cfg.IsTestChain == nil {
-		return err
-	}
-	for i, sale := range sales {
-		if !s.cfg.IsTestChain(sale.Chain) {
-			return fault.At("origin/api.checkTestOffer", fault.Forbidden, fmt.Sprintf("/sales/%d/chain", i),
-				"chain %d is not a test network, and the video was made with a test key: use a test network such as Sepolia (11155111), or a live video", sale.Chain)
-		}
-	}
-	return nil
 }
 
 // creatorFilter returns the creator whose videos the caller may list, "" for all.

@@ -14,7 +14,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/node/demo/fakestripe"
-	"github.com/streamgate/streamgate/origin/api"
+	"github.com/streamgate/streamgate/origin/api/shop"
 	"github.com/streamgate/streamgate/origin/media/crypt"
 	"github.com/streamgate/streamgate/origin/shop/cards"
 	"github.com/streamgate/streamgate/origin/shop/passes"
@@ -146,7 +146,7 @@ func TestAnAccountIsNotLeftWhileMembersPayIt(t *testing.T) {
 }
 
 func TestAMembershipNeedsRulesThatCheckExpiry(t *testing.T) {
-	w := open(t, cluster{passVideos: []api.PassVideo{{Title: "Sun", ChecksExpiry: true}, {Title: "Moon"}}})
+	w := open(t, cluster{passVideos: []shop.PassVideo{{Title: "Sun", ChecksExpiry: true}, {Title: "Moon"}}})
 	w.connect(liveKey)
 	w.wantProblem(409, `would still open \"Moon\"`, "POST", crewPath+"/card_sales", `{"price":"9 EUR","every":"month"}`)
 	w.wantProblem(400, "month or year", "POST", crewPath+"/card_sales", `{"price":"9 EUR","every":"week"}`)

@@ -6,10 +6,12 @@ import (
 	"net/netip"
 
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/api/shop"
 )
 
 // Cluster answers operators' questions about all nodes. It returns whole lists, in any order; the API sorts and pages them.
 type Cluster interface {
+	shop.Cluster
 	Rollouts() Rollouts
 	Sessions(ctx context.Context, video model.VideoID) (Sessions, error)
 	Chains(ctx context.Context) ([]Chain, error)
@@ -59,26 +61,4 @@ type Cluster interface {
 	// CheckGate returns what is wrong with a gate according to the chains: contracts of another kind than its
 	// rules expect, confirmations that no provider can check. It fails if no watcher can look now.
 	CheckGate(ctx context.Context, gate json.RawMessage) ([]model.GateFault, error)
-	// Sales reads sales for a wallet, which may be zero. It leaves out contracts that are not sales, and fails if
-	// no watcher can look now.
-	Sales(ctx context.Context, refs []model.SaleRef, w model.Wallet) ([]model.Sale, error)
-	// Currencies lists the tokens in which passes can be priced on a chain.
-	Currencies(chain model.ChainID) []model.Currency
-	// TokenDecimals reads a token. It fails if no watcher can look now, or the token does not answer.
-	TokenDecimals(ctx context.Context, token model.TokenRef) (int, error)
-	// PrepareSale fails with Invalid for terms that the contract refuses.
-	PrepareSale(ctx context.Context, s NewSale) (PreparedSale, error)
-	SaleActions(s model.Sale) SaleActions
-	// SaleDeployment returns the transaction that sends a salt and the code of a sale to the CREATE2 deployer.
-	SaleDeployment(chain model.ChainID, data []byte) Transaction
-	// PassVideos lists the videos whose gates name a contract, newest first.
-	PassVideos(contract model.TokenRef) []PassVideo
-	// Course returns the published and announced videos that one token opens by itself, in the order of their courses.
-	Course(ctx context.Context, pass model.TokenRef, ended bool) (Course, error)
-	// Offer returns the offer of a published or announced video, which may be nil; NotFound for any other.
-	Offer(ctx context.Context, id model.VideoID) (*model.Offer, error)
-	// PasskeyDomain returns the domain of viewers' passkeys, if any, and whether they work on the watch page.
-	PasskeyDomain() (domain string, watch bool)
-	// Track makes the watchers index a contract, even if no gate names it.
-	Track(ctx context.Context, contract model.TokenRef) error
 }

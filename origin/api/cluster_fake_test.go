@@ -11,11 +11,12 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/api"
+	"github.com/streamgate/streamgate/origin/api/shop"
 )
 
 // cluster is an api.Cluster that answers from its fields.
 type cluster struct {
-	passVideos []api.PassVideo
+	passVideos []shop.PassVideo
 	codes      *nodeCodes // nil for fixed answers
 	nodes      []model.Node
 	verdict    model.Verdict
@@ -196,26 +197,28 @@ func (c cluster) Sales(_ context.Context, refs []model.SaleRef, _ model.Wallet) 
 	return out, nil
 }
 
-func (cluster) PrepareSale(_ context.Context, s api.NewSale) (api.PreparedSale, error) {
-	return api.PreparedSale{Chain: s.Chain, Contract: wallet.String(), Transactions: []api.Transaction{{To: s.Pass.String()}}}, nil
+func (cluster) PrepareSale(_ context.Context, s shop.NewSale) (shop.PreparedSale, error) {
+	return shop.PreparedSale{Chain: s.Chain, Contract: wallet.String(), Transactions: []shop.Transaction{{To: s.Pass.String()}}}, nil
 }
 
-func (cluster) SaleActions(model.Sale) api.SaleActions {
-	return api.SaleActions{End: api.Transaction{To: wallet.String(), Does: "ends"}, Collect: api.Transaction{To: wallet.String()}}
+func (cluster) SaleActions(model.Sale) shop.SaleActions {
+	return shop.SaleActions{End: shop.Transaction{To: wallet.String(), Does: "ends"}, Collect: shop.Transaction{To: wallet.String()}}
 }
 
-func (cluster) SaleDeployment(chain model.ChainID, _ []byte) api.Transaction {
-	return api.Transaction{Chain: chain, To: wallet.String()}
+func (cluster) SaleDeployment(chain model.ChainID, _ []byte) shop.Transaction {
+	return shop.Transaction{Chain: chain, To: wallet.String()}
 }
 
-func (c cluster) PassVideos(model.TokenRef) []api.PassVideo { return c.passVideos }
+func (c cluster) PassVideos(model.TokenRef) []shop.PassVideo { return c.passVideos }
 
 func (cluster) Track(context.Context, model.TokenRef) error { return nil }
 
-func (cluster) Course(context.Context, model.TokenRef, bool) (api.Course, error) {
-	return api.Course{}, nil
+func (cluster) Course(context.Context, model.TokenRef, bool) (shop.Course, error) {
+	return shop.Course{}, nil
 }
 
 func (cluster) Offer(context.Context, model.VideoID) (*model.Offer, error) { return nil, nil }
 
 func (cluster) PasskeyDomain() (string, bool) { return "", false }
+
+func (cluster) HomeURL() string { return "" }

@@ -7,11 +7,11 @@
 //
 // routes.go is the route table; it names the file of each handler. File names begin with the resource:
 //
-//	videos*    videos and their captions, poster, previews, progress, offer, sites, sessions, statistics; series
+//	videos*    videos and their captions, poster, previews, progress, sites, sessions, statistics; series
 //	uploads*   tus uploads, upload links, the check before an upload, supported formats
 //	archives*  export and import of videos
 //	gates*     a video's gate; explaining, deciding, describing and counting; contract lookup
-//	chains*    chains, contracts, holders, tokens, passes, sales
+//	chains*    chains, contracts, holders, tokens
 //	people*    login, members, invitations, API keys; the list of everything that grants access
 //	viewers*   wallet links and sessions for viewers on customers' sites
 //	cluster*   nodes, node invitations, DNS, jobs, gossip keys, upgrades
@@ -21,8 +21,8 @@
 //
 //	access*    authentication and the scope check
 //	schema*    openapi.json, field masks, the bridge to gRPC
-//	server*    the Server, CORS, idempotency, paging, server-sent events; health, the studio, the IPFS gateway
+//	server*    the Server, CORS, idempotency, server-sent events; health, the studio, the IPFS gateway
 //
-// The subpackages are rpc (gRPC), schema (field masks), studio (the creators' pages), standby (the proxy
-// to the leading origin) and edgeapi (the separate API for other nodes).
+// The subpackages are shop (the routes for selling), rpc (gRPC), schema (field masks), studio (the creators' pages),
+// standby (the proxy to the leading origin) and edgeapi (the separate API for other nodes).
 package api

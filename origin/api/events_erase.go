@@ -122,3 +122,13 @@ func (s *Server) erase(ctx context.Context, w model.Wallet, e *erasure) error {
 	s.Activity.Erase(w) // last, so that it has counted the events that it read before they were deleted
 	return err
 }
+
+// eraseName removes what a wallet's owner is called: its name, and the names and ids of its orders.
+func (s *Server) eraseName(w model.Wallet) error {
+	if s.Passes != nil {
+		if err := s.Passes.EraseWallet(w); err != nil {
+			return err
+		}
+	}
+	return s.Labels.SetNames(map[model.Wallet]string{w: ""})
+}

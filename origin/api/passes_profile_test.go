@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/streamgate/streamgate/origin/api"
+	"github.com/streamgate/streamgate/origin/api/shop"
 )
 
 // cloned is a collection with a profile, which every origin of these tests has. Its salt is zero.
@@ -58,9 +58,9 @@ func TestAnybodyGetsThePictureOfANewPass(t *testing.T) {
 }
 
 func TestLinkOfAPassNamesNoUnlistedVideo(t *testing.T) {
-	newestFirst := []api.PassVideo{{WatchURL: "https://edge/watch/new", Listed: true}, {WatchURL: "https://edge/watch/first", Listed: true},
+	newestFirst := []shop.PassVideo{{WatchURL: "https://edge/watch/new", Listed: true}, {WatchURL: "https://edge/watch/first", Listed: true},
 		{Listed: true}, {WatchURL: "https://edge/watch/unlisted"}}
-	for want, videos := range map[string][]api.PassVideo{"https://edge/watch/first": newestFirst, "": newestFirst[2:]} {
+	for want, videos := range map[string][]shop.PassVideo{"https://edge/watch/first": newestFirst, "": newestFirst[2:]} {
 		w := open(t, cluster{passVideos: videos})
 		w.client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
 		if a := w.do("GET", clonedPage, ""); a.Header.Get("Location") != want {

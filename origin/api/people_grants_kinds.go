@@ -4,13 +4,17 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/access/preview"
 	"github.com/streamgate/streamgate/origin/access/siteviewer"
 	"github.com/streamgate/streamgate/origin/account"
+	"github.com/streamgate/streamgate/origin/api/shop"
 	"github.com/streamgate/streamgate/origin/catalog"
+	"github.com/streamgate/streamgate/origin/rest"
+	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
 // grantKind connects one kind of grants to the service that stores them.
@@ -204,4 +208,41 @@ func (s *Server) eachNode(_ context.Context, fn func(grant)) error {
 		fn(grant{ID: string(n.Name), Name: joinNames(n.Roles), CreatedBy: n.InvitedBy, CreatedAt: n.JoinedAt})
 	}
 	return nil
+}
+
+// eachClaimLink lists the unused links as grants. Their ids are CONTRACT-TOKEN.
+func (s *Server) eachClaimLink(_ context.Context, fn func(grant)) error {
+	if s.Passes == nil {
+		return nil
+	}
+	for _, c := range s.Passes.List() {
+		orders, err := s.Passes.Orders(c.Contract)
+		if err != nil {
+			return err
+		}
+		for _, o := range orders {
+			if o.State == passes.OrderOpen {
+				g := grant{ID: c.Contract.String() + "-" + o.Token, Name: c.Name, CreatedAt: o.CreatedAt}
+				fn(g.backedBy(o.Maker, account.ToUse(account.VideosWrite)))
+			}
+		}
+	}
+	return nil
+}
+
+func (s *Server) endClaimLinks(_ context.Context, all []grant) (first error) {
+	numbers := map[model.Address][]int64{}
+	for _, g := range all {
+		address, token, _ := strings.Cut(g.ID, "-")
+		contract, err := rest.WalletOf("grant", address)
+		number, bad := shop.PassNumber(token)
+		if err = cmp.Or(err, bad); err != nil {
+			return err
+		}
+		numbers[contract] = append(numbers[contract], number)
+	}
+	for contract, some := range numbers {
+		first = cmp.Or(first, s.Passes.EndLinks(contract, some))
+	}
+	return first
 }

@@ -3,7 +3,6 @@ package api
 import (
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/rest"
-	"github.com/streamgate/streamgate/origin/shop/cards"
 )
 
 // routes lists all routes of the API. openapi.json describes the same ones.
@@ -19,10 +18,7 @@ func (s *Server) routes() []rest.Route {
 		{Pattern: "GET /ipfs/{cid}/{path...}", Handle: s.byCID, Stream: true},
 	}
 	routes = append(routes, s.loginRoutes()...)
-	routes = append(routes, s.claimRoutes()...)
-	routes = append(routes, s.recoveryRoutes()...)
-	routes = append(routes, s.checkoutRoutes()...)
-	routes = append(routes, s.metadataRoutes()...)
+	routes = append(routes, s.shop.PublicRoutes()...)
 	for _, r := range s.accountRoutes() {
 		r.Handle = s.masked(r)
 		r.Handle = s.protect(r)
@@ -34,7 +30,7 @@ func (s *Server) routes() []rest.Route {
 // accountRoutes lists the routes for callers with an account or a key, under the file that has their
 // handler. Each names the Scope that a caller needs; testdata/who_may.txt says which roles have it.
 func (s *Server) accountRoutes() []rest.Route {
-	return []rest.Route{
+	return append([]rest.Route{
 		// videos.go
 		{Pattern: "GET /v1/videos", Scope: account.VideosRead, TestKeys: true, Handle: s.listVideos},
 		{Pattern: "POST /v1/videos", Scope: account.VideosWrite, TestKeys: true, Handle: s.createVideo, Action: "video.create"},
@@ -66,10 +62,6 @@ func (s *Server) accountRoutes() []rest.Route {
 		// videos_chapters.go
 		{Pattern: "PUT /v1/videos/{video}/chapters", Scope: account.VideosWrite, Handle: s.putChapters, Action: "chapters.set"},
 		{Pattern: "POST /v1/videos/{video}/chapters:read", Scope: account.VideosWrite, Handle: s.readChapters},
-		// videos_offer.go
-		{Pattern: "GET /v1/videos/{video}/offer", Scope: account.VideosRead, Handle: s.getOffer},
-		{Pattern: "PUT /v1/videos/{video}/offer", Scope: account.VideosWrite, Handle: s.putOffer, Action: "offer.set"},
-		{Pattern: "DELETE /v1/videos/{video}/offer", Scope: account.VideosWrite, Handle: s.deleteOffer, Action: "offer.remove"},
 		// videos_poster.go
 		{Pattern: "GET /v1/videos/{video}/poster", Scope: account.VideosRead, Handle: s.getPoster},
 		{Pattern: "PUT /v1/videos/{video}/poster", Scope: account.VideosWrite, Handle: s.putPoster, Action: "poster.set", Stream: true},
@@ -120,13 +112,6 @@ func (s *Server) accountRoutes() []rest.Route {
 		{Pattern: "PATCH /v1/site", Scope: account.VideosWrite, Handle: s.patchSite, Action: "site.update"},
 		{Pattern: "PUT /v1/site/logo", Scope: account.VideosWrite, Handle: s.putLogo, Action: "site.setLogo", Stream: true},
 		{Pattern: "DELETE /v1/site/logo", Scope: account.VideosWrite, Handle: s.deleteLogo, Action: "site.removeLogo"},
-		// storefront_offers.go
-		{Pattern: "GET /v1/series/{series}/offer", Scope: account.VideosRead, Handle: s.getSharedOffer},
-		{Pattern: "PATCH /v1/series/{series}/offer", Scope: account.VideosWrite, Handle: s.patchSharedOffer,
-			Action: "series.setOffer"},
-		{Pattern: "GET /v1/passes/{contract}/offer", Scope: account.VideosRead, Handle: s.getSharedOffer},
-		{Pattern: "PATCH /v1/passes/{contract}/offer", Scope: account.VideosWrite, Handle: s.patchSharedOffer,
-			Action: "passes.setOffer"},
 
 		// uploads.go
 		{Pattern: "GET /v1/formats", Scope: account.SignedIn, TestKeys: true, Handle: s.formats},
@@ -173,89 +158,12 @@ func (s *Server) accountRoutes() []rest.Route {
 		// chains.go
 		{Pattern: "GET /v1/chains", Scope: account.VideosRead, TestKeys: true, Handle: s.chains},
 		{Pattern: "GET /v1/contracts", Scope: account.VideosRead, Handle: s.contracts},
-		// chains_sales.go
-		{Pattern: "POST /v1/sales:prepare", Scope: account.VideosWrite, Handle: s.prepareSale},
-		{Pattern: "GET /v1/sales/{contract}", Scope: account.VideosRead, Handle: s.sale},
 		// chains_tokens.go
 		{Pattern: "GET /v1/contracts/{contract}/holders", Scope: account.VideosRead, Handle: s.holders},
 		{Pattern: "GET /v1/contracts/{contract}/holders/{wallet}/history", Scope: account.VideosRead, Handle: s.holderHistory},
 		{Pattern: "GET /v1/contracts/{contract}/transfers", Scope: account.VideosRead, Handle: s.transfers},
 		{Pattern: "GET /v1/tokens", Scope: account.VideosRead, Handle: s.tokens},
 		{Pattern: "GET /v1/tokens/{token}/history", Scope: account.VideosRead, Handle: s.tokenHistory},
-
-		// passes.go
-		{Pattern: "GET /v1/passes", Scope: account.VideosRead, Handle: s.listPasses},
-		{Pattern: "POST /v1/passes", Scope: account.VideosWrite, Handle: s.createPasses, Action: "passes.create"},
-		{Pattern: "POST /v1/passes/{contract}:retry", Scope: account.VideosWrite, Handle: s.retryPasses,
-			Action: "passes.retry"},
-		{Pattern: "POST /v1/passes/{contract}:give", Scope: account.VideosWrite, Handle: s.givePasses, Action: "passes.give"},
-		{Pattern: "GET /v1/passes/{contract}/wallets", Scope: account.VideosRead, Handle: s.givenPasses},
-		{Pattern: "GET /v1/passes/{contract}", Scope: account.VideosRead, Handle: s.getPass},
-		// passes_profile.go
-		{Pattern: "POST /v1/passes/{contract}:setProfile", Scope: account.VideosWrite, Handle: s.setPassProfile,
-			Action: "passes.setProfile"},
-		// passes_customers.go. The export names people, so its answer is not stored.
-		{Pattern: "GET /v1/customers", Scope: account.SessionsRead, Handle: s.listCustomers},
-		{Pattern: "GET /v1/customers/{customer}", Scope: account.SessionsRead, Handle: s.getCustomer},
-		{Pattern: "GET /v1/customers:export", Scope: account.SessionsRead, Handle: s.exportCustomers,
-			Action: "customers.export", Secret: true},
-		// passes_holders.go
-		{Pattern: "GET /v1/passes/{contract}/holders", Scope: account.SessionsRead, Handle: s.passHolders},
-		{Pattern: "POST /v1/passes/{contract}:renew", Scope: account.VideosWrite, Handle: s.renewPass,
-			Action: "passes.renew"},
-		{Pattern: "POST /v1/passes/{contract}:takeBack", Scope: account.VideosWrite, Handle: s.takeBackPass,
-			Action: "passes.takeBack"},
-		// passes_labels.go
-		{Pattern: "GET /v1/passes/{contract}/picture", Scope: account.VideosRead, Handle: s.getPassPicture},
-		{Pattern: "PUT /v1/passes/{contract}/picture", Scope: account.VideosWrite, Handle: s.putPassPicture,
-			Action: "passes.setPicture", Stream: true},
-		{Pattern: "DELETE /v1/passes/{contract}/picture", Scope: account.VideosWrite, Handle: s.deletePassPicture,
-			Action: "passes.removePicture"},
-		{Pattern: "POST /v1/wallets:getNames", Scope: account.SessionsRead, Handle: s.walletNames},
-		{Pattern: "POST /v1/wallets:setNames", Scope: account.VideosWrite, Handle: s.setWalletNames,
-			Action: "wallets.setNames"},
-		// passes_links.go. The answers name people, so they are not stored; an order's id makes a retry safe.
-		{Pattern: "GET /v1/passes/{contract}/claim_links", Scope: account.SessionsRead, Handle: s.listClaimLinks},
-		{Pattern: "POST /v1/passes/{contract}/claim_links", Scope: account.VideosWrite, Handle: s.makeClaimLink,
-			Action: "claimLink.create", Secret: true},
-		{Pattern: "POST /v1/passes/{contract}/claim_links:import", Scope: account.VideosWrite, Handle: s.importClaimLinks,
-			Action: "claimLink.import", Secret: true},
-		{Pattern: "POST /v1/passes/{contract}/claim_links:cancel", Scope: account.VideosWrite, Handle: s.cancelClaimLink,
-			Action: "claimLink.cancel", Secret: true},
-		{Pattern: "POST /v1/passes/{contract}/claim_links:replace", Scope: account.VideosWrite,
-			Handle: s.replaceClaimLink, Action: "claimLink.replace", Secret: true},
-		{Pattern: "POST /v1/passes/{contract}/claim_links:erase", Scope: account.PeopleWrite, Handle: s.eraseClaimLink,
-			Action: "claimLink.erase"},
-		// passes_mail.go
-		{Pattern: "POST /v1/passes/{contract}/claim_links:mail", Scope: account.VideosWrite, Handle: s.mailClaimLink,
-			Action: "claimLink.mail", Secret: true},
-		{Pattern: "POST /v1/passes/{contract}:setRecovery", Scope: account.VideosWrite, Handle: s.setRecovery,
-			Action: "passes.setRecovery"},
-		// passes_payments.go. Editors and operators both need it, and it names nobody.
-		{Pattern: "GET /v1/payments", Scope: account.VideosRead, Handle: s.getPayments},
-		// passes_sales.go
-		{Pattern: "GET /v1/passes/{contract}/sales", Scope: account.VideosRead, Handle: s.listPassSales},
-		{Pattern: "POST /v1/passes/{contract}/sales", Scope: account.VideosWrite, Handle: s.sellPasses,
-			Action: "sale.create"},
-		{Pattern: "POST /v1/passes/{contract}/sales/{sale}:end", Scope: account.VideosWrite, Handle: s.endPassSale,
-			Action: "sale.end"},
-		{Pattern: "POST /v1/passes/{contract}/sales/{sale}:offer", Scope: account.VideosWrite, Handle: s.offerPassSale,
-			Action: "sale.offer"},
-
-		// cards.go. The key decides who gets the money, so only owners change it.
-		{Pattern: "GET /v1/cards", Scope: account.VideosRead, Handle: s.getCards},
-		{Pattern: "PUT /v1/cards", Scope: account.PeopleWrite, Handle: s.connectCards, Action: "cards.connect", Secret: true},
-		{Pattern: "DELETE /v1/cards", Scope: account.PeopleWrite, Handle: s.disconnectCards, Action: "cards.disconnect"},
-		{Pattern: "GET /v1/card_orders", Scope: account.SessionsRead, Handle: s.listCardOrders},
-		{Pattern: "POST /v1/card_orders/{order}:refund", Scope: account.PeopleWrite, Handle: s.changeCardOrder((*cards.Service).Refund),
-			Action: "cardOrder.refund"},
-		{Pattern: "POST /v1/card_orders/{order}:settle", Scope: account.VideosWrite, Handle: s.changeCardOrder((*cards.Service).Settle),
-			Action: "cardOrder.settle"},
-		// cards_sales.go
-		{Pattern: "GET /v1/passes/{contract}/card_sales", Scope: account.VideosRead, Handle: s.listCardSales},
-		{Pattern: "POST /v1/passes/{contract}/card_sales", Scope: account.VideosWrite, Handle: s.sellByCard, Action: "cardSale.create"},
-		{Pattern: "POST /v1/passes/{contract}/card_sales/{sale}:end", Scope: account.VideosWrite, Handle: s.endCardSale,
-			Action: "cardSale.end"},
 
 		// people.go
 		{Pattern: "GET /v1/members", Scope: account.PeopleRead, Handle: s.members},
@@ -334,5 +242,5 @@ func (s *Server) accountRoutes() []rest.Route {
 		{Pattern: "POST /v1/webhooks/{webhook}:test", Scope: account.PeopleWrite, Handle: s.testWebhook, Action: "webhook.test"},
 		{Pattern: "GET /v1/webhooks/{webhook}/deliveries", Scope: account.PeopleRead, Handle: s.deliveries},
 		{Pattern: "POST /v1/webhooks/{webhook}/deliveries/{delivery}:resend", Scope: account.PeopleWrite, Handle: s.resendDelivery, Action: "webhook.resend"},
-	}
+	}, s.shop.AccountRoutes()...)
 }

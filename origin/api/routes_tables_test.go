@@ -20,7 +20,7 @@ const (
 	routesPage = "../../docs/routes.md"
 	routesHead = `# Routes of the creators' API
 
-<!-- Generated from origin/api/routes.go by "make generate". -->
+<!-- Generated from origin/api/routes.go and origin/api/shop/routes.go by "make generate". -->
 
 The routes by the [scope](people.md#api-keys) that they need, with their actions in the audit log. ` +
 		`[Security](security.md#origins-port-for-creators) has their refusals and limits.

@@ -20,6 +20,7 @@ import (
 	"github.com/streamgate/streamgate/origin/account/webauthn"
 	"github.com/streamgate/streamgate/origin/api/rpc"
 	"github.com/streamgate/streamgate/origin/api/schema"
+	"github.com/streamgate/streamgate/origin/api/shop"
 	"github.com/streamgate/streamgate/origin/events/viewing"
 	"github.com/streamgate/streamgate/origin/leaks"
 	"github.com/streamgate/streamgate/origin/rest"
@@ -156,6 +157,7 @@ type Server struct {
 	calls    map[string]schema.Call // by route
 	handler  http.Handler
 	erasures erasures
+	shop     shop.Handlers
 }
 
 // New checks the configuration and creates the API.
@@ -181,6 +183,11 @@ func New(cfg Config, parts Parts) (*Server, error) {
 	s := &Server{Parts: parts, cfg: cfg, token: sha256.Sum256([]byte(cfg.Token)), streams: make(chan struct{}, cfg.Streams),
 		archives: make(chan struct{}, maxArchives)}
 	s.stop, s.ended = context.WithCancel(context.Background())
+	s.shop = shop.Handlers{Passes: s.Passes, Cards: s.Cards, Mail: s.Mail, Labels: s.Labels, Customers: s.Customers,
+		Accounts: s.Accounts, Cluster: s.Cluster, Offers: s.Shop, Videos: s.Videos, GetSeries: s.Series.GetSeries,
+		ClaimPage: s.studio(Studio.ClaimPage), PageURL: s.pageURL, ReadJPEG: s.readJPEG,
+		PublicURL: cfg.PublicURL, IsTestChain: cfg.IsTestChain, StripeStandIn: cfg.StripeStandIn}
+
 	all, err := calls()
 	if err != nil {
 		return nil, fault.Wrap(op, err)

@@ -9,8 +9,8 @@ import (
 	"github.com/streamgate/streamgate/internal/conf/brand"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/api/shop"
 	studiopages "github.com/streamgate/streamgate/origin/api/studio"
-	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/rest"
 )
 
@@ -18,10 +18,7 @@ import (
 type Shop interface {
 	Storefront() model.Storefront
 	EditStorefront(ctx context.Context, edit func(*model.Storefront)) (model.Storefront, error)
-	SharedOffer(of catalog.OfferOwner) model.Offer
-	EditOffer(ctx context.Context, of catalog.OfferOwner, edit func(*model.Offer)) (model.Offer, error)
-	// OfferOf returns a video's offer with what it inherits, nil for none.
-	OfferOf(v model.Video) *model.Offer
+	shop.Offers
 }
 
 // getSite answers GET /v1/site.
@@ -39,15 +36,8 @@ func (s *Server) sendSite(w http.ResponseWriter, front model.Storefront) error {
 	if logo, err := brand.NewLogo(front.Logo); err == nil {
 		out.LogoURL = studiopages.LogoPath(logo)
 	}
-	if pages, ok := s.Cluster.(homePages); ok {
-		out.HomeURL = pages.HomeURL()
-	}
+	out.HomeURL = s.Cluster.HomeURL()
 	return rest.Send(w, http.StatusOK, out)
-}
-
-// homePages is implemented by a Cluster that knows the address of the home page.
-type homePages interface {
-	HomeURL() string
 }
 
 // patchSite answers PATCH /v1/site {name, accent, about, contact, terms_url}.

@@ -12,6 +12,7 @@ import (
 	"github.com/streamgate/streamgate/internal/media/videometa"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/textfile"
+	"github.com/streamgate/streamgate/origin/api/shop"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/rest"
 )
@@ -21,14 +22,12 @@ import (
 type Videos interface {
 	// Create gives the video an id. Its details were checked.
 	Create(ctx context.Context, v model.Video) (model.Video, error)
-	Get(ctx context.Context, id model.VideoID) (model.Video, error)
+	shop.Videos
 	List(ctx context.Context, q catalog.ListQuery) (catalog.Page, error)
 	// Edit changes what the creator says about the video.
 	Edit(ctx context.Context, id model.VideoID, e model.VideoEdit) (model.Video, error)
 	// SetGate takes a gate that Config.ReadGate returned.
 	SetGate(ctx context.Context, id model.VideoID, gate json.RawMessage) (model.Video, error)
-	// SetOffer sets where refused viewers get a pass, nil for nowhere.
-	SetOffer(ctx context.Context, id model.VideoID, offer *model.Offer) (model.Video, error)
 	// SetPublish sets whether the video is to be public. It is published once it is packaged and has a gate.
 	SetPublish(ctx context.Context, id model.VideoID, publish bool) (model.Video, error)
 	// SetSites sets the sites whose pages may show the video, SetCommonSites those for all videos of

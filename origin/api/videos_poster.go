@@ -124,3 +124,15 @@ func (s *Server) deletePoster(w http.ResponseWriter, r *http.Request) error {
 	}
 	return rest.NoContent(w, s.Posters.Unchoose(r.Context(), id))
 }
+
+// readJPEG converts the picture in a request's body, as for a poster.
+func (s *Server) readJPEG(w http.ResponseWriter, r *http.Request) ([]byte, error) {
+	ctx, cancel := withPosterTime(w, r)
+	defer cancel()
+
+	picture, err := readPicture(w, r)
+	if err != nil {
+		return nil, err
+	}
+	return s.Posters.Picture(ctx, picture)
+}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/origin/account"
+	"github.com/streamgate/streamgate/origin/api/shop"
 	"github.com/streamgate/streamgate/origin/leaks"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/customers"
@@ -100,7 +101,7 @@ func (s *Server) sendTrace(w http.ResponseWriter, r *http.Request, status int, t
 		}
 		return rest.Send(w, status, out)
 	}
-	all, err := s.Customers.All(r.Context(), pagePatience)
+	all, err := s.Customers.All(r.Context(), shop.PagePatience)
 	if err != nil {
 		return err
 	}

@@ -17,6 +17,7 @@ type Optional[T any] struct {
 	Value T
 }
 
+// Pointer returns nil if the field was left out.
 func (o Optional[T]) Pointer() *T {
 	if !o.Given {
 		return nil

@@ -42,6 +42,7 @@ var importRules = map[string][]string{
 	"origin/api/edgeapi": {"internal"},
 	"origin/api/rpc":     {"internal"},
 	"origin/api/schema":  {"internal"},
+	"origin/api/shop":    {"internal"},
 	"origin/api/standby": {"internal"},
 	"origin/api/studio":  {"internal"},
 

@@ -29,7 +29,7 @@ func portOf(f file) string {
 		return ""
 	case f.dir == "origin/api/edgeapi", f.dir == "origin/workers/dispatch", f.dir == "cluster/admission":
 		return "Origins: port for nodes"
-	case f.dir == "origin/api":
+	case f.dir == "origin/api", f.dir == "origin/api/shop":
 		return creatorsPort
 	case f.dir == "edge/server":
 		return "Edges: port for viewers"

@@ -1,4 +1,4 @@
-package api
+package shop
 
 import (
 	"cmp"
@@ -51,7 +51,7 @@ func passSaleOf(own passes.Sale) passSale {
 }
 
 // withChain adds what a watcher has read about a sale.
-func (s *Server) withChain(out passSale, seen model.Sale) passSale {
+func (s *Handlers) withChain(out passSale, seen model.Sale) passSale {
 	actions := s.Cluster.SaleActions(seen)
 	out.Contract, out.Sold, out.Balance, out.Transactions = evm.Checksum(seen.Contract), seen.Sold, seen.Balance, &actions
 	terms := passes.TermsOf(seen)
@@ -72,7 +72,7 @@ func (s *Server) withChain(out passSale, seen model.Sale) passSale {
 }
 
 // readSales reads sales through a watcher, and tells the collections what it has seen.
-func (s *Server) readSales(ctx context.Context, refs []model.SaleRef) (map[model.SaleRef]model.Sale, error) {
+func (s *Handlers) readSales(ctx context.Context, refs []model.SaleRef) (map[model.SaleRef]model.Sale, error) {
 	out := map[model.SaleRef]model.Sale{}
 	for some := range slices.Chunk(refs, maxOfferSales) {
 		sales, err := s.Cluster.Sales(ctx, some, model.Wallet{})
@@ -87,7 +87,7 @@ func (s *Server) readSales(ctx context.Context, refs []model.SaleRef) (map[model
 	return out, nil
 }
 
-func (s *Server) observe(sales []model.Sale) {
+func (s *Handlers) observe(sales []model.Sale) {
 	if s.Passes != nil {
 		for _, seen := range sales {
 			s.Passes.Observe(seen)
@@ -97,7 +97,7 @@ func (s *Server) observe(sales []model.Sale) {
 
 // listPassSales answers GET /v1/passes/{contract}/sales?chain= with the sales that were made here, newest first,
 // and those that the videos of the pass offer. Those for a token have a list of their own.
-func (s *Server) listPassSales(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) listPassSales(w http.ResponseWriter, r *http.Request) error {
 	pass, own, err := s.passOf(r)
 	if err != nil {
 		return err
@@ -140,7 +140,7 @@ func (s *Server) listPassSales(w http.ResponseWriter, r *http.Request) error {
 }
 
 // sellPasses answers POST /v1/passes/{contract}/sales.
-func (s *Server) sellPasses(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) sellPasses(w http.ResponseWriter, r *http.Request) error {
 	in := struct {
 		saleTerms
 		ByWallet bool `json:"by_wallet"`
@@ -178,7 +178,7 @@ func (s *Server) sellPasses(w http.ResponseWriter, r *http.Request) error {
 }
 
 // endPassSale answers POST /v1/passes/{contract}/sales/{sale}:end.
-func (s *Server) endPassSale(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) endPassSale(w http.ResponseWriter, r *http.Request) error {
 	contract, err := s.passRequest(w, r, nil)
 	at, bad := rest.WalletOf("sale", r.PathValue("sale"))
 	if err = cmp.Or(err, bad); err != nil {
@@ -195,7 +195,7 @@ func (s *Server) endPassSale(w http.ResponseWriter, r *http.Request) error {
 		return slices.DeleteFunc(sales, func(ref model.SaleRef) bool { return ref == ended })
 	}
 	// The pass comes first, so that videos which inherit its sales get none of their own.
-	if _, err := s.Shop.EditOffer(r.Context(), catalog.OfPass(pass), func(o *model.Offer) { o.Sales = withdraw(o.Sales) }); err != nil {
+	if _, err := s.Offers.EditOffer(r.Context(), catalog.OfPass(pass), func(o *model.Offer) { o.Sales = withdraw(o.Sales) }); err != nil {
 		return err
 	}
 	if _, err := s.editOffers(r.Context(), pass, withdraw); err != nil {
@@ -206,7 +206,7 @@ func (s *Server) endPassSale(w http.ResponseWriter, r *http.Request) error {
 
 // offerPassSale answers POST /v1/passes/{contract}/sales/{sale}:offer?chain=. It adds the sale to the offer of each
 // video of the pass, and to that of the pass for later videos.
-func (s *Server) offerPassSale(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) offerPassSale(w http.ResponseWriter, r *http.Request) error {
 	pass, _, err := s.passOf(r)
 	at, bad := rest.WalletOf("sale", r.PathValue("sale"))
 	if err = cmp.Or(err, bad); err != nil {
@@ -217,7 +217,7 @@ func (s *Server) offerPassSale(w http.ResponseWriter, r *http.Request) error {
 	if sales, err := s.salesOf(r.Context(), []model.SaleRef{ref}); err != nil {
 		return err
 	} else if len(sales) == 0 || sales[0].Pass != pass.Contract {
-		return fault.New("origin/api.offerPassSale", fault.NotFound, "no sale of this pass is at %s", evm.Checksum(at))
+		return fault.New("origin/api/shop.offerPassSale", fault.NotFound, "no sale of this pass is at %s", evm.Checksum(at))
 	}
 	full, finished := 0, s.finishedSales(r.Context())
 	added, err := s.editOffers(r.Context(), pass, func(sales []model.SaleRef) []model.SaleRef {
@@ -243,15 +243,15 @@ func (s *Server) offerPassSale(w http.ResponseWriter, r *http.Request) error {
 }
 
 // addToPassOffer adds a sale to the offer that later videos inherit, if that has room or a finished sale to drop.
-func (s *Server) addToPassOffer(ctx context.Context, pass model.TokenRef, sale model.SaleRef, finished func(model.SaleRef) bool) error {
+func (s *Handlers) addToPassOffer(ctx context.Context, pass model.TokenRef, sale model.SaleRef, finished func(model.SaleRef) bool) error {
 	// The chain is read before the edit, during which the catalog takes no other write.
 	isOver := map[model.SaleRef]bool{}
-	if sales := s.Shop.SharedOffer(catalog.OfPass(pass)).Sales; len(sales) >= maxOfferSales {
+	if sales := s.Offers.SharedOffer(catalog.OfPass(pass)).Sales; len(sales) >= maxOfferSales {
 		for _, ref := range sales {
 			isOver[ref] = finished(ref)
 		}
 	}
-	_, err := s.Shop.EditOffer(ctx, catalog.OfPass(pass), func(o *model.Offer) {
+	_, err := s.Offers.EditOffer(ctx, catalog.OfPass(pass), func(o *model.Offer) {
 		o.Sales = slices.DeleteFunc(o.Sales, func(ref model.SaleRef) bool { return isOver[ref] })
 		o.Add(model.Offer{Sales: []model.SaleRef{sale}})
 	})
@@ -259,7 +259,7 @@ func (s *Server) addToPassOffer(ctx context.Context, pass model.TokenRef, sale m
 }
 
 // finishedSales returns a function that reports whether a sale is over and has no money left. It reads each once.
-func (s *Server) finishedSales(ctx context.Context) func(model.SaleRef) bool {
+func (s *Handlers) finishedSales(ctx context.Context) func(model.SaleRef) bool {
 	known := map[model.SaleRef]bool{}
 	return func(ref model.SaleRef) bool {
 		if _, ok := known[ref]; !ok {
@@ -271,7 +271,7 @@ func (s *Server) finishedSales(ctx context.Context) func(model.SaleRef) bool {
 }
 
 // editOffers changes the sales that the videos of a pass offer, and returns how many videos that changed.
-func (s *Server) editOffers(
+func (s *Handlers) editOffers(
 	ctx context.Context, pass model.TokenRef, edit func([]model.SaleRef) []model.SaleRef,
 ) (changed int, err error) {
 	for _, v := range s.Cluster.PassVideos(pass) {

@@ -1,4 +1,4 @@
-package api
+package shop
 
 import (
 	"net/http"
@@ -12,7 +12,7 @@ import (
 
 // namesOf checks the names of a request, whose keys are wallets.
 func namesOf(given map[string]string) (map[model.Wallet]string, error) {
-	const op = "origin/api.namesOf"
+	const op = "origin/api/shop.namesOf"
 	if len(given) > passes.MaxWallets {
 		return nil, fault.At(op, fault.Invalid, "/names", "%d names, limit %d", len(given), passes.MaxWallets)
 	}
@@ -30,7 +30,7 @@ func namesOf(given map[string]string) (map[model.Wallet]string, error) {
 }
 
 // setWalletNames answers POST /v1/wallets:setNames {names}.
-func (s *Server) setWalletNames(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) setWalletNames(w http.ResponseWriter, r *http.Request) error {
 	var in struct {
 		Names map[string]string `json:"names"`
 	}
@@ -45,7 +45,7 @@ func (s *Server) setWalletNames(w http.ResponseWriter, r *http.Request) error {
 }
 
 // walletNames answers POST /v1/wallets:getNames {wallets}.
-func (s *Server) walletNames(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) walletNames(w http.ResponseWriter, r *http.Request) error {
 	var in struct {
 		Wallets []string `json:"wallets"`
 	}
@@ -63,18 +63,8 @@ func (s *Server) walletNames(w http.ResponseWriter, r *http.Request) error {
 	return rest.Send(w, http.StatusOK, map[string]any{"names": names})
 }
 
-// eraseName removes what a wallet's owner is called: its name, and the names and ids of its orders.
-func (s *Server) eraseName(w model.Wallet) error {
-	if s.Passes != nil {
-		if err := s.Passes.EraseWallet(w); err != nil {
-			return err
-		}
-	}
-	return s.Labels.SetNames(map[model.Wallet]string{w: ""})
-}
-
 // getPassPicture answers GET /v1/passes/{contract}/picture.
-func (s *Server) getPassPicture(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) getPassPicture(w http.ResponseWriter, r *http.Request) error {
 	contract, err := rest.WalletOf("contract", r.PathValue("contract"))
 	if err != nil {
 		return err
@@ -87,18 +77,12 @@ func (s *Server) getPassPicture(w http.ResponseWriter, r *http.Request) error {
 }
 
 // putPassPicture answers PUT /v1/passes/{contract}/picture?chain=. The body is a picture.
-func (s *Server) putPassPicture(w http.ResponseWriter, r *http.Request) error {
-	ctx, cancel := withPosterTime(w, r)
-	defer cancel()
+func (s *Handlers) putPassPicture(w http.ResponseWriter, r *http.Request) error {
 	ref, _, err := s.passOf(r)
 	if err != nil {
 		return err
 	}
-	picture, err := readPicture(w, r)
-	if err != nil {
-		return err
-	}
-	jpeg, err := s.Posters.Picture(ctx, picture)
+	jpeg, err := s.ReadJPEG(w, r)
 	if err != nil {
 		return err
 	}
@@ -106,7 +90,7 @@ func (s *Server) putPassPicture(w http.ResponseWriter, r *http.Request) error {
 }
 
 // deletePassPicture answers DELETE /v1/passes/{contract}/picture.
-func (s *Server) deletePassPicture(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) deletePassPicture(w http.ResponseWriter, r *http.Request) error {
 	contract, err := rest.WalletOf("contract", r.PathValue("contract"))
 	if err != nil {
 		return err

@@ -1,4 +1,4 @@
-package api
+package shop
 
 import (
 	"cmp"
@@ -55,7 +55,7 @@ type offerAnswer struct {
 }
 
 // putOffer answers PUT /v1/videos/{video}/offer {url, words, sales}.
-func (s *Server) putOffer(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) putOffer(w http.ResponseWriter, r *http.Request) error {
 	id, err := rest.VideoID(r)
 	if err != nil {
 		return err
@@ -87,7 +87,7 @@ func (s *Server) putOffer(w http.ResponseWriter, r *http.Request) error {
 
 // checkOffer checks what a creator shows to refused viewers.
 func checkOffer(o model.Offer) error {
-	const op = "origin/api.checkOffer"
+	const op = "origin/api/shop.checkOffer"
 	u, err := url.Parse(o.URL)
 	switch {
 	case o.URL == "" && len(o.Sales) == 0:
@@ -116,7 +116,7 @@ const (
 )
 
 // salesOf reads sales. If one is missing, salesOf looks again for two seconds.
-func (s *Server) salesOf(ctx context.Context, refs []model.SaleRef) ([]model.Sale, error) {
+func (s *Handlers) salesOf(ctx context.Context, refs []model.SaleRef) ([]model.Sale, error) {
 	for tries := 1; ; tries++ {
 		sales, err := s.Cluster.Sales(ctx, refs, model.Wallet{})
 		if err != nil || len(sales) >= len(refs) || tries == saleTries {
@@ -126,14 +126,14 @@ func (s *Server) salesOf(ctx context.Context, refs []model.SaleRef) ([]model.Sal
 		select {
 		case <-time.After(saleAgain):
 		case <-ctx.Done():
-			return nil, fault.As("origin/api.salesOf", fault.Unavailable, ctx.Err())
+			return nil, fault.As("origin/api/shop.salesOf", fault.Unavailable, ctx.Err())
 		}
 	}
 }
 
 // checkSales rejects contracts that are not sales, and warns about sales that cannot sell. Without a
 // watcher it only warns, as for gates.
-func (s *Server) checkSales(ctx context.Context, refs []model.SaleRef) (out []rest.Warning, err error) {
+func (s *Handlers) checkSales(ctx context.Context, refs []model.SaleRef) (out []rest.Warning, err error) {
 	if len(refs) == 0 {
 		return nil, nil
 	}
@@ -146,7 +146,7 @@ func (s *Server) checkSales(ctx context.Context, refs []model.SaleRef) (out []re
 		n := slices.IndexFunc(sales, func(s model.Sale) bool { return s.SaleRef == ref })
 		switch {
 		case n < 0:
-			return nil, fault.At("origin/api.checkSales", fault.Invalid, at, "there is no sale at %s on chain %d: make one with 'streamgate contract sell'", evm.Checksum(ref.Contract), ref.Chain)
+			return nil, fault.At("origin/api/shop.checkSales", fault.Invalid, at, "there is no sale at %s on chain %d: make one with 'streamgate contract sell'", evm.Checksum(ref.Contract), ref.Chain)
 		case !sales[n].CanMint:
 			out = append(out, rest.Warning{Field: at, Detail: "the sale may not mint passes yet: streamgate contract grant-role " + evm.Checksum(sales[n].Pass) + " minter " + evm.Checksum(ref.Contract)})
 		case !sales[n].Open:
@@ -157,7 +157,7 @@ func (s *Server) checkSales(ctx context.Context, refs []model.SaleRef) (out []re
 }
 
 // getOffer answers GET /v1/videos/{video}/offer.
-func (s *Server) getOffer(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) getOffer(w http.ResponseWriter, r *http.Request) error {
 	id, err := rest.VideoID(r)
 	if err != nil {
 		return err
@@ -168,10 +168,10 @@ func (s *Server) getOffer(w http.ResponseWriter, r *http.Request) error {
 	}
 	own, out := cmp.Or(v.Offer, &model.Offer{}), offerAnswer{Offer: v.Offer}
 	if v.Creator != catalog.TestCreator { // it inherits nothing, and its creator sees what is stored
-		out.Offer = s.Shop.OfferOf(v)
+		out.Offer = s.Offers.OfferOf(v)
 	}
 	if out.Offer == nil {
-		return fault.New("origin/api.getOffer", fault.NotFound, "the video has no offer: PUT one")
+		return fault.New("origin/api/shop.getOffer", fault.NotFound, "the video has no offer: PUT one")
 	}
 	if out.URL != own.URL {
 		out.Inherited = append(out.Inherited, "url")
@@ -183,11 +183,26 @@ func (s *Server) getOffer(w http.ResponseWriter, r *http.Request) error {
 }
 
 // deleteOffer answers DELETE /v1/videos/{video}/offer.
-func (s *Server) deleteOffer(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) deleteOffer(w http.ResponseWriter, r *http.Request) error {
 	id, err := rest.VideoID(r)
 	if err != nil {
 		return err
 	}
 	_, err = s.Videos.SetOffer(r.Context(), id, nil)
 	return rest.NoContent(w, err)
+}
+
+// checkTestOffer refuses sales on real networks in the offer of a test video, whoever sets it.
+func (s *Handlers) checkTestOffer(ctx context.Context, id model.VideoID, sales []model.SaleRef) error {
+	v, err := s.Videos.Get(ctx, id)
+	if err != nil || v.Creator != catalog.TestCreator || s.IsTestChain == nil {
+		return err
+	}
+	for i, sale := range sales {
+		if !s.IsTestChain(sale.Chain) {
+			return fault.At("origin/api/shop.checkTestOffer", fault.Forbidden, fmt.Sprintf("/sales/%d/chain", i),
+				"chain %d is not a test network, and the video was made with a test key: use a test network such as Sepolia (11155111), or a live video", sale.Chain)
+		}
+	}
+	return nil
 }

@@ -1,4 +1,4 @@
-package api
+package shop
 
 import (
 	"cmp"
@@ -11,6 +11,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
@@ -59,7 +60,7 @@ func defaultTerms() saleTerms { return saleTerms{PriceWei: "0"} }
 
 // termsOf completes a request for a sale on a chain. collectionLasts is how long passes are valid unless it says
 // otherwise.
-func (s *Server) termsOf(ctx context.Context, chain model.ChainID, t saleTerms, collectionLasts int64) (passes.Terms, error) {
+func (s *Handlers) termsOf(ctx context.Context, chain model.ChainID, t saleTerms, collectionLasts int64) (passes.Terms, error) {
 	creator, err := rest.OptionalWallet("/creator", t.Creator)
 	if err != nil {
 		return passes.Terms{}, err
@@ -71,7 +72,7 @@ func (s *Server) termsOf(ctx context.Context, chain model.ChainID, t saleTerms, 
 	case t.Price == nil:
 		out.Price = t.PriceWei
 	case hasWei:
-		err = fault.At("origin/api.termsOf", fault.Invalid, "/price", "give either price or price_wei")
+		err = fault.At("origin/api/shop.termsOf", fault.Invalid, "/price", "give either price or price_wei")
 	default:
 		out.TokenPrice, err = s.tokenPrice(ctx, chain, *t.Price)
 	}
@@ -81,14 +82,14 @@ func (s *Server) termsOf(ctx context.Context, chain model.ChainID, t saleTerms, 
 // saleKey returns the caller and its idempotency key, or nothing without a key.
 func saleKey(r *http.Request) string {
 	if key := r.Header.Get("Idempotency-Key"); key != "" {
-		return replyKey(r.Context(), key)
+		return account.CallerOf(r.Context()).Actor() + "\n" + key
 	}
 	return ""
 }
 
 // checkSeller fails if the creator's wallet could not collect the money, or could not let a sale mint a pass that was
 // made here.
-func (s *Server) checkSeller(ctx context.Context, sale NewSale) error {
+func (s *Handlers) checkSeller(ctx context.Context, sale NewSale) error {
 	if s.Passes == nil {
 		return nil
 	}
@@ -103,12 +104,12 @@ func (s *Server) checkSeller(ctx context.Context, sale NewSale) error {
 	if admin, err := s.Passes.IsAdmin(ctx, sale.Pass, sale.Creator); err != nil || admin {
 		return err
 	}
-	return fault.At("origin/api.checkSeller", fault.Conflict, "/pass",
+	return fault.At("origin/api/shop.checkSeller", fault.Conflict, "/pass",
 		"only the operator's key can let a sale mint this pass: use POST /v1/passes/%s/sales", evm.Checksum(sale.Pass))
 }
 
 // prepareSale answers POST /v1/sales:prepare with the transactions that make a sale.
-func (s *Server) prepareSale(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) prepareSale(w http.ResponseWriter, r *http.Request) error {
 	in := struct {
 		Chain   model.ChainID `json:"chain"`
 		Pass    string        `json:"pass"`
@@ -138,8 +139,8 @@ func (s *Server) prepareSale(w http.ResponseWriter, r *http.Request) error {
 }
 
 // sale answers GET /v1/sales/{contract}?chain=&wallet= with the state of a sale.
-func (s *Server) sale(w http.ResponseWriter, r *http.Request) error {
-	const op = "origin/api.sale"
+func (s *Handlers) sale(w http.ResponseWriter, r *http.Request) error {
+	const op = "origin/api/shop.sale"
 	q := r.URL.Query()
 	contract, err := evm.ParseAddress(r.PathValue("contract"))
 	if err != nil {

@@ -1,4 +1,4 @@
-package api
+package shop
 
 import (
 	"cmp"
@@ -11,7 +11,6 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/origin/account"
-	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
@@ -39,7 +38,7 @@ type collectionBody struct {
 	Profile *passes.ProfileStatus `json:"profile,omitempty"`
 }
 
-func (s *Server) collectionOf(c passes.Collection) collectionBody {
+func (s *Handlers) collectionOf(c passes.Collection) collectionBody {
 	out := collectionBody{Collection: c, Contract: evm.Checksum(c.Contract), Left: c.Left,
 		Picture: s.Labels.HasPicture(c.Contract), Profile: c.Profile}
 	if c.RecoveryByMail {
@@ -49,16 +48,16 @@ func (s *Server) collectionOf(c passes.Collection) collectionBody {
 }
 
 // whoPays returns an error that says what the operator must set up, unless somebody pays for passes.
-func (s *Server) whoPays() error {
+func (s *Handlers) whoPays() error {
 	if s.Passes == nil {
-		return fault.New("origin/api.whoPays", fault.Conflict, "passes are not sponsored here: the operator must set origin.claims.key_file and origin.claims.daily_limits. "+
+		return fault.New("origin/api/shop.whoPays", fault.Conflict, "passes are not sponsored here: the operator must set origin.claims.key_file and origin.claims.daily_limits. "+
 			"You can also make passes with a key of your own: streamgate contract deploy access-pass")
 	}
 	return nil
 }
 
 // passRequest returns the {contract} of a request that needs the operator's key. It reads the body unless in is nil.
-func (s *Server) passRequest(w http.ResponseWriter, r *http.Request, in any) (model.Address, error) {
+func (s *Handlers) passRequest(w http.ResponseWriter, r *http.Request, in any) (model.Address, error) {
 	contract, err := rest.WalletOf("contract", r.PathValue("contract"))
 	if err = cmp.Or(s.whoPays(), err); err == nil && in != nil {
 		err = rest.ReadJSON(w, r, in)
@@ -67,7 +66,7 @@ func (s *Server) passRequest(w http.ResponseWriter, r *http.Request, in any) (mo
 }
 
 // passOf finds {contract}: a collection that was made here, or else a contract on ?chain= that a gate names.
-func (s *Server) passOf(r *http.Request) (model.TokenRef, *passes.Collection, error) {
+func (s *Handlers) passOf(r *http.Request) (model.TokenRef, *passes.Collection, error) {
 	contract, err := rest.WalletOf("contract", r.PathValue("contract"))
 	if err != nil {
 		return model.TokenRef{}, nil, err
@@ -80,7 +79,7 @@ func (s *Server) passOf(r *http.Request) (model.TokenRef, *passes.Collection, er
 	chain, _ := strconv.ParseUint(r.URL.Query().Get("chain"), 10, 64) // no gate names chain 0
 	ref := model.TokenRef{Chain: model.ChainID(chain), Contract: contract}
 	if len(s.Cluster.PassVideos(ref)) == 0 {
-		err = fault.New("origin/api.passOf", fault.NotFound,
+		err = fault.New("origin/api/shop.passOf", fault.NotFound,
 			"this origin did not deploy %s: for another contract that a gate names, give its chain", evm.Checksum(contract))
 	}
 	return ref, nil, err
@@ -92,7 +91,7 @@ func notePass(r *http.Request, contract model.Address, name, value string) {
 }
 
 // getPass answers GET /v1/passes/{contract}?chain=.
-func (s *Server) getPass(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) getPass(w http.ResponseWriter, r *http.Request) error {
 	ref, own, err := s.passOf(r)
 	if err != nil {
 		return err
@@ -100,7 +99,7 @@ func (s *Server) getPass(w http.ResponseWriter, r *http.Request) error {
 	videos := s.Cluster.PassVideos(ref)
 	out := map[string]any{"chain": ref.Chain, "contract": evm.Checksum(ref.Contract),
 		"has_picture": s.Labels.HasPicture(ref.Contract), "currencies": rest.Listed(s.Cluster.Currencies(ref.Chain)),
-		"video_count": len(videos), "videos": rest.Listed(videos[:min(len(videos), catalog.MaxPage)])}
+		"video_count": len(videos), "videos": rest.Listed(videos[:min(len(videos), rest.MaxPage)])}
 	if own != nil {
 		out["collection"] = s.collectionOf(*own)
 		out["sends_mail"] = s.Mail != nil
@@ -109,7 +108,7 @@ func (s *Server) getPass(w http.ResponseWriter, r *http.Request) error {
 }
 
 // listPasses answers GET /v1/passes. The field chains is empty if nobody pays for passes.
-func (s *Server) listPasses(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) listPasses(w http.ResponseWriter, r *http.Request) error {
 	var all []collectionBody
 	chains := []model.ChainID{}
 	if s.Passes != nil {
@@ -123,7 +122,7 @@ func (s *Server) listPasses(w http.ResponseWriter, r *http.Request) error {
 }
 
 // createPasses answers POST /v1/passes {name, symbol, supply, lasts_seconds, chain, recovery}, with the fields of a profile.
-func (s *Server) createPasses(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) createPasses(w http.ResponseWriter, r *http.Request) error {
 	if err := s.whoPays(); err != nil {
 		return err
 	}
@@ -158,7 +157,7 @@ func (s *Server) createPasses(w http.ResponseWriter, r *http.Request) error {
 }
 
 // retryPasses answers POST /v1/passes/{contract}:retry.
-func (s *Server) retryPasses(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) retryPasses(w http.ResponseWriter, r *http.Request) error {
 	contract, err := s.passRequest(w, r, nil)
 	if err != nil {
 		return err
@@ -172,7 +171,7 @@ func (s *Server) retryPasses(w http.ResponseWriter, r *http.Request) error {
 }
 
 // givePasses answers POST /v1/passes/{contract}:give {wallets, names, lasts_seconds}.
-func (s *Server) givePasses(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) givePasses(w http.ResponseWriter, r *http.Request) error {
 	var in struct {
 		Wallets []string          `json:"wallets"`
 		Names   map[string]string `json:"names"`
@@ -209,13 +208,13 @@ func (s *Server) givePasses(w http.ResponseWriter, r *http.Request) error {
 }
 
 // givenPasses answers GET /v1/passes/{contract}/wallets with what became of each pass.
-func (s *Server) givenPasses(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) givenPasses(w http.ResponseWriter, r *http.Request) error {
 	contract, err := rest.WalletOf("contract", r.PathValue("contract"))
 	if err != nil {
 		return err
 	}
 	if s.Passes == nil {
-		return fault.New("origin/api.givenPasses", fault.NotFound, "this origin did not deploy a collection at %s", evm.Checksum(contract))
+		return fault.New("origin/api/shop.givenPasses", fault.NotFound, "this origin did not deploy a collection at %s", evm.Checksum(contract))
 	}
 	c, gifts, err := s.Passes.Gifts(contract)
 	if err != nil {

@@ -1,4 +1,4 @@
-package api
+package shop
 
 import (
 	"cmp"
@@ -19,18 +19,6 @@ import (
 
 // maxCredentialBytes is the longest id of a passkey (WebAuthn, 4).
 const maxCredentialBytes = 1023
-
-// claimRoutes are for whoever has a claim link, whose secret is their only credential, or wants a free pass.
-func (s *Server) claimRoutes() []rest.Route {
-	return []rest.Route{
-		{Pattern: "GET /claim", Handle: s.studio(Studio.ClaimPage)},
-		{Pattern: "POST /v1/claims:read", Handle: s.readClaim},
-		{Pattern: "POST /v1/claims", Handle: s.claim},
-		{Pattern: "POST /v1/claims:move", Handle: s.moveClaim},
-		{Pattern: "POST /v1/claims:readFree", Handle: s.readFreeOffer},
-		{Pattern: "POST /v1/claims:free", Handle: s.claimFree},
-	}
-}
 
 // claimBody is what the holder of a link may know. It names neither the order nor the person.
 type claimBody struct {
@@ -60,16 +48,16 @@ type claimBody struct {
 	Membership *model.Membership `json:"membership,omitempty"`
 }
 
-func (s *Server) backsLink(m account.Maker) bool {
+func (s *Handlers) backsLink(m account.Maker) bool {
 	return s.Accounts.Valid(m, account.ToUse(account.VideosWrite))
 }
 
-func (s *Server) claimRequest(w http.ResponseWriter, r *http.Request, in any) error {
+func (s *Handlers) claimRequest(w http.ResponseWriter, r *http.Request, in any) error {
 	if err := cmp.Or(rest.RefuseForeignPage(r), rest.ReadJSON(w, r, in)); err != nil {
 		return err
 	}
 	if s.Passes == nil {
-		return fault.New("origin/api.claimRequest", fault.NotFound, "this origin has no claim links")
+		return fault.New("origin/api/shop.claimRequest", fault.NotFound, "this origin has no claim links")
 	}
 	return nil
 }
@@ -82,7 +70,7 @@ type linkRequest struct {
 }
 
 // readClaim answers POST /v1/claims:read {secret, picture, video}. It changes nothing.
-func (s *Server) readClaim(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) readClaim(w http.ResponseWriter, r *http.Request) error {
 	var in linkRequest
 	if err := s.claimRequest(w, r, &in); err != nil {
 		return err
@@ -91,7 +79,7 @@ func (s *Server) readClaim(w http.ResponseWriter, r *http.Request) error {
 }
 
 // claim answers POST /v1/claims {secret, wallet} or {secret, passkey, credential_id, device_bound}.
-func (s *Server) claim(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) claim(w http.ResponseWriter, r *http.Request) error {
 	var in struct {
 		linkRequest
 		recipientBody
@@ -115,8 +103,8 @@ type recipientBody struct {
 	DeviceBound  bool   `json:"device_bound"`
 }
 
-func (s *Server) recipientOf(in recipientBody) (to passes.Recipient, err error) {
-	const op = "origin/api.recipientOf"
+func (s *Handlers) recipientOf(in recipientBody) (to passes.Recipient, err error) {
+	const op = "origin/api/shop.recipientOf"
 	if in.Passkey == "" {
 		to.Wallet, err = rest.WalletOf("/wallet", evm.Tidy(in.Wallet))
 		return to, err
@@ -138,7 +126,7 @@ func (s *Server) recipientOf(in recipientBody) (to passes.Recipient, err error) 
 }
 
 // moveClaim answers POST /v1/claims:move {secret, nonce, signature} with a recipient as for a claim.
-func (s *Server) moveClaim(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) moveClaim(w http.ResponseWriter, r *http.Request) error {
 	var in struct {
 		linkRequest
 		recipientBody
@@ -152,14 +140,14 @@ func (s *Server) moveClaim(w http.ResponseWriter, r *http.Request) error {
 	}
 	signature, _ := hex.DecodeString(strings.TrimPrefix(in.Signature, "0x")) // Move refuses a broken one
 	// Not the host of the request, which the caller chooses.
-	page := strings.TrimSuffix(strings.ToLower(s.cfg.PublicURL), ":443")
+	page := strings.TrimSuffix(strings.ToLower(s.PublicURL), ":443")
 	if err := s.Passes.Move(in.Secret, passes.Move{To: to, Nonce: in.Nonce, Signature: signature, Page: page}); err != nil {
 		return err
 	}
 	return s.sendClaim(w, r, in.linkRequest)
 }
 
-func (s *Server) sendClaim(w http.ResponseWriter, r *http.Request, in linkRequest) error {
+func (s *Handlers) sendClaim(w http.ResponseWriter, r *http.Request, in linkRequest) error {
 	ctx, cancel := context.WithTimeout(r.Context(), orderWait)
 	defer cancel()
 	c, o, err := s.Passes.Look(ctx, in.Secret)

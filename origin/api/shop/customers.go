@@ -1,4 +1,4 @@
-package api
+package shop
 
 import (
 	"cmp"
@@ -9,14 +9,13 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/customers"
 )
 
 const (
-	// pagePatience and exportPatience are how long an answer waits for the chain. A page asks again by itself.
-	pagePatience   = 3 * time.Second
+	// PagePatience and exportPatience are how long an answer waits for the chain. A page asks again by itself.
+	PagePatience   = 3 * time.Second
 	exportPatience = 15 * time.Second
 	// passesInList is how many of each customer's passes a list has. A collector may have thousands.
 	passesInList = 20
@@ -41,7 +40,7 @@ func customerQuery(r *http.Request, others ...string) (customers.Query, error) {
 	p := r.URL.Query()
 	for name := range p {
 		if !slices.Contains(append(others, "q", "pass", "state", "watched", "order"), name) {
-			return customers.Query{}, fault.At("origin/api.customerQuery", fault.Invalid, name, "unknown parameter")
+			return customers.Query{}, fault.At("origin/api/shop.customerQuery", fault.Invalid, name, "unknown parameter")
 		}
 	}
 	pass, err := rest.OptionalWallet("pass", p.Get("pass"))
@@ -50,13 +49,13 @@ func customerQuery(r *http.Request, others ...string) (customers.Query, error) {
 }
 
 // listCustomers answers GET /v1/customers?q=&pass=&state=&watched=&order=.
-func (s *Server) listCustomers(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) listCustomers(w http.ResponseWriter, r *http.Request) error {
 	q, err := customerQuery(r, "page_size", "page_token")
 	size, token, bad := rest.PageQuery(r, "q", "pass", "state", "watched", "order")
 	if err = cmp.Or(err, bad); err != nil {
 		return err
 	}
-	all, err := s.Customers.All(r.Context(), pagePatience)
+	all, err := s.Customers.All(r.Context(), PagePatience)
 	if err != nil {
 		return err
 	}
@@ -75,8 +74,8 @@ func (s *Server) listCustomers(w http.ResponseWriter, r *http.Request) error {
 }
 
 // getCustomer answers GET /v1/customers/{customer}.
-func (s *Server) getCustomer(w http.ResponseWriter, r *http.Request) error {
-	all, err := s.Customers.All(r.Context(), pagePatience)
+func (s *Handlers) getCustomer(w http.ResponseWriter, r *http.Request) error {
+	all, err := s.Customers.All(r.Context(), PagePatience)
 	if err != nil {
 		return err
 	}
@@ -85,7 +84,7 @@ func (s *Server) getCustomer(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	s.Customers.AddTitle(c)
-	out := presentCustomer(c, catalog.MaxPage)
+	out := presentCustomer(c, rest.MaxPage)
 	if out.Viewings, err = s.Customers.Viewings(c); err != nil {
 		return err
 	}
@@ -93,7 +92,7 @@ func (s *Server) getCustomer(w http.ResponseWriter, r *http.Request) error {
 }
 
 // exportCustomers answers GET /v1/customers:export with the parameters of listCustomers, and partial.
-func (s *Server) exportCustomers(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) exportCustomers(w http.ResponseWriter, r *http.Request) error {
 	q, err := customerQuery(r, "partial")
 	if err != nil {
 		return err
@@ -103,7 +102,7 @@ func (s *Server) exportCustomers(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	if !all.Complete && r.URL.Query().Get("partial") != "true" {
-		return fault.New("origin/api.exportCustomers", fault.Unavailable,
+		return fault.New("origin/api/shop.exportCustomers", fault.Unavailable,
 			"the chain has not been read in full, so sold passes or end dates may be missing: try again, or accept a partial list")
 	}
 	matches, _ := all.Select(q)

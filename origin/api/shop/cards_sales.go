@@ -1,4 +1,4 @@
-package api
+package shop
 
 import (
 	"cmp"
@@ -19,7 +19,7 @@ func refOf(c passes.Collection) model.TokenRef {
 }
 
 // cardPassOf finds the {contract} of a request about sales by card. It reads the body unless in is nil.
-func (s *Server) cardPassOf(w http.ResponseWriter, r *http.Request, in any) (passes.Collection, error) {
+func (s *Handlers) cardPassOf(w http.ResponseWriter, r *http.Request, in any) (passes.Collection, error) {
 	contract, err := s.passRequest(w, r, in)
 	if err = cmp.Or(err, s.needCards()); err != nil {
 		return passes.Collection{}, err
@@ -28,7 +28,7 @@ func (s *Server) cardPassOf(w http.ResponseWriter, r *http.Request, in any) (pas
 }
 
 // listCardSales answers GET /v1/passes/{contract}/card_sales.
-func (s *Server) listCardSales(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) listCardSales(w http.ResponseWriter, r *http.Request) error {
 	c, err := s.cardPassOf(w, r, nil)
 	if err != nil {
 		return err
@@ -46,8 +46,8 @@ func (s *Server) listCardSales(w http.ResponseWriter, r *http.Request) error {
 }
 
 // sellByCard answers POST /v1/passes/{contract}/card_sales.
-func (s *Server) sellByCard(w http.ResponseWriter, r *http.Request) error {
-	const op = "origin/api.sellByCard"
+func (s *Handlers) sellByCard(w http.ResponseWriter, r *http.Request) error {
+	const op = "origin/api/shop.sellByCard"
 	var in struct {
 		Price          string `json:"price"`
 		Every          string `json:"every"`
@@ -91,7 +91,7 @@ func (s *Server) sellByCard(w http.ResponseWriter, r *http.Request) error {
 }
 
 // endCardSale answers POST /v1/passes/{contract}/card_sales/{sale}:end.
-func (s *Server) endCardSale(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) endCardSale(w http.ResponseWriter, r *http.Request) error {
 	c, err := s.cardPassOf(w, r, nil)
 	if err != nil {
 		return err
@@ -106,8 +106,8 @@ func (s *Server) endCardSale(w http.ResponseWriter, r *http.Request) error {
 
 // offerByCard makes the link of a pass's offer lead to its lowest price, or removes the link with the last sale. Only with
 // replace does it touch a link to another shop, which it then returns.
-func (s *Server) offerByCard(ctx context.Context, c passes.Collection, replace bool) (replaced string, err error) {
-	_, err = s.Shop.EditOffer(ctx, catalog.OfPass(refOf(c)), func(o *model.Offer) {
+func (s *Handlers) offerByCard(ctx context.Context, c passes.Collection, replace bool) (replaced string, err error) {
+	_, err = s.Offers.EditOffer(ctx, catalog.OfPass(refOf(c)), func(o *model.Offer) {
 		if !s.Cards.IsURL(o.URL) {
 			if !replace {
 				return

@@ -1,4 +1,4 @@
-package api
+package shop
 
 import (
 	"cmp"
@@ -31,7 +31,7 @@ type importRequest struct {
 }
 
 func readImportRequest(q url.Values) (in importRequest, err error) {
-	const op = "origin/api.importClaimLinks"
+	const op = "origin/api/shop.importClaimLinks"
 	in.OrderOptions = walletlist.OrderOptions{Column: q.Get("column"), Products: q["product"],
 		Include: q["include"], Exclude: q["exclude"], Now: time.Now(), Limit: rest.MaxListedWallets}
 	for name, flag := range map[string]*bool{"dry_run": &in.dryRun, "renew": &in.renew, "mail": &in.mail, "every_item": &in.EveryItem} {
@@ -71,7 +71,7 @@ func (a *importAnswer) notice(o walletlist.Order, reason string) {
 }
 
 // importClaimLinks answers POST /v1/passes/{contract}/claim_links:import. The body is a list.
-func (s *Server) importClaimLinks(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) importClaimLinks(w http.ResponseWriter, r *http.Request) error {
 	contract, err := s.passRequest(w, r, nil)
 	in, bad := readImportRequest(r.URL.Query())
 	if err = cmp.Or(err, bad); err != nil {
@@ -135,7 +135,7 @@ func (s *Server) importClaimLinks(w http.ResponseWriter, r *http.Request) error 
 }
 
 // matchOrders fills in out.Listed, and notes where the list and the collection disagree.
-func (s *Server) matchOrders(contract model.Address, out *importAnswer) ([]passes.Match, error) {
+func (s *Handlers) matchOrders(contract model.Address, out *importAnswer) ([]passes.Match, error) {
 	c, err := s.Passes.Get(contract)
 	if err != nil {
 		return nil, err
@@ -198,7 +198,7 @@ func (a *importAnswer) noticeKeptTerms(matches []passes.Match, lasts int64) {
 }
 
 // renewListed extends the passes that the entries of a list have claimed, and returns how many.
-func (s *Server) renewListed(
+func (s *Handlers) renewListed(
 	ctx context.Context, contract model.Address, out *importAnswer, matches []passes.Match, dryRun bool,
 ) (renewed int, err error) {
 	var wanted []passes.Renewal
@@ -207,7 +207,7 @@ func (s *Server) renewListed(
 		if m.Order == nil || m.Order.Wallet.IsZero() || m.Order.IsCancelled() {
 			continue
 		}
-		number, err := passNumber(m.Order.Token)
+		number, err := PassNumber(m.Order.Token)
 		if err != nil {
 			return 0, err
 		}
@@ -227,7 +227,7 @@ func (s *Server) renewListed(
 }
 
 // linksFile returns the CSV file of an import. Programs read its columns by position, so new ones go last.
-func (s *Server) linksFile(r *http.Request, listed []listedOrder, made []passes.Order) string {
+func (s *Handlers) linksFile(r *http.Request, listed []listedOrder, made []passes.Order) string {
 	// The name comes first: a spreadsheet that splits at semicolons heeds only the quotes at the start of a line.
 	csv := []byte("\ufeffname,order_id,url,state,email,paid_until\r\n")
 	for i, o := range made {

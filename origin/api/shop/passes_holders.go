@@ -1,4 +1,4 @@
-package api
+package shop
 
 import (
 	"cmp"
@@ -16,7 +16,7 @@ import (
 )
 
 // passHolders answers GET /v1/passes/{contract}/holders?chain=&q=.
-func (s *Server) passHolders(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) passHolders(w http.ResponseWriter, r *http.Request) error {
 	size, token, err := rest.PageQuery(r, "chain", "q")
 	if err != nil {
 		return err
@@ -60,7 +60,7 @@ func matches(q string, w model.Wallet, texts ...string) bool {
 		strings.Contains(strings.ToLower(strings.Join(texts, "\n")), q)
 }
 
-func (s *Server) addNames(holders []passes.Holder) error {
+func (s *Handlers) addNames(holders []passes.Holder) error {
 	wallets := make([]model.Wallet, len(holders))
 	for i, h := range holders {
 		wallets[i] = h.Wallet
@@ -72,17 +72,18 @@ func (s *Server) addNames(holders []passes.Holder) error {
 	return err
 }
 
-func passNumber(text string) (int64, error) {
+// PassNumber reads the token id of a pass.
+func PassNumber(text string) (int64, error) {
 	n, err := strconv.ParseUint(text, 10, 63)
 	if err != nil {
-		return 0, fault.At("origin/api.passNumber", fault.Invalid, "/token_id", "%.80q: want the number of a pass", text)
+		return 0, fault.At("origin/api/shop.PassNumber", fault.Invalid, "/token_id", "%.80q: want the number of a pass", text)
 	}
 	return int64(n), nil
 }
 
 // renewPass answers POST /v1/passes/{contract}:renew {token_id or order_id, lasts_seconds or until}.
-func (s *Server) renewPass(w http.ResponseWriter, r *http.Request) error {
-	const op = "origin/api.renewPass"
+func (s *Handlers) renewPass(w http.ResponseWriter, r *http.Request) error {
+	const op = "origin/api/shop.renewPass"
 	var in struct {
 		Token string    `json:"token_id"`
 		Order string    `json:"order_id"`
@@ -99,7 +100,7 @@ func (s *Server) renewPass(w http.ResponseWriter, r *http.Request) error {
 	case in.Lasts != 0 && !in.Until.IsZero():
 		err = fault.At(op, fault.Invalid, "/until", "want either lasts_seconds or until")
 	case in.Order == "":
-		number, err = passNumber(in.Token)
+		number, err = PassNumber(in.Token)
 	default:
 		number, expires, err = s.findRenewal(contract, in.Order, in.Until)
 	}
@@ -118,7 +119,7 @@ func (s *Server) renewPass(w http.ResponseWriter, r *http.Request) error {
 }
 
 // findRenewal returns the pass of an order. If its link is unused, a date extends the order instead, and expires is set.
-func (s *Server) findRenewal(contract model.Address, order string, until time.Time) (number int64, expires time.Time, err error) {
+func (s *Handlers) findRenewal(contract model.Address, order string, until time.Time) (number int64, expires time.Time, err error) {
 	if !until.IsZero() {
 		number, expires, err = s.Passes.ExtendUnclaimed(contract, order, until)
 	}
@@ -129,13 +130,13 @@ func (s *Server) findRenewal(contract model.Address, order string, until time.Ti
 }
 
 // takeBackPass answers POST /v1/passes/{contract}:takeBack {token_id, wallet}.
-func (s *Server) takeBackPass(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) takeBackPass(w http.ResponseWriter, r *http.Request) error {
 	var in struct {
 		Token  string `json:"token_id"`
 		Wallet string `json:"wallet"`
 	}
 	contract, err := s.passRequest(w, r, &in)
-	number, bad := passNumber(in.Token)
+	number, bad := PassNumber(in.Token)
 	from, badWallet := rest.OptionalWallet("/wallet", in.Wallet)
 	if err = cmp.Or(err, bad, badWallet); err != nil {
 		return err

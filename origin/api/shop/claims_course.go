@@ -1,4 +1,4 @@
-package api
+package shop
 
 import (
 	"context"
@@ -39,7 +39,7 @@ type standingBody struct {
 }
 
 // addCourse adds to a claimed link how long its pass is valid, and what it opens now.
-func (s *Server) addCourse(ctx context.Context, out *claimBody, c passes.Collection, in linkRequest) error {
+func (s *Handlers) addCourse(ctx context.Context, out *claimBody, c passes.Collection, in linkRequest) error {
 	standing := s.Passes.Standing(ctx, in.Secret)
 	if standing.Gone {
 		out.Gone = true

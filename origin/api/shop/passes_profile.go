@@ -1,4 +1,4 @@
-package api
+package shop
 
 import (
 	"bytes"
@@ -16,14 +16,6 @@ import (
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
-// metadataRoutes lists the addresses in the metadata of passes, which wallets and marketplaces call.
-func (s *Server) metadataRoutes() []rest.Route {
-	return []rest.Route{
-		{Pattern: "GET /pass/{page}", Handle: s.passPage},
-		{Pattern: "GET /pass/{page}/picture", Handle: s.publicPassPicture},
-	}
-}
-
 // profileFields are the fields of a profile in a request.
 type profileFields struct {
 	Description string `json:"description"`
@@ -37,7 +29,7 @@ func (in profileFields) profile() (passes.Profile, error) {
 }
 
 // setPassProfile answers POST /v1/passes/{contract}:setProfile {description, owner, royalty_bps}.
-func (s *Server) setPassProfile(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) setPassProfile(w http.ResponseWriter, r *http.Request) error {
 	var in profileFields
 	contract, err := s.passRequest(w, r, &in)
 	profile, bad := in.profile()
@@ -53,31 +45,28 @@ func (s *Server) setPassProfile(w http.ResponseWriter, r *http.Request) error {
 }
 
 // setPassPicture stores or removes a picture, and tells the wallets that show it.
-func (s *Server) setPassPicture(contract model.Address, jpeg []byte) error {
+func (s *Handlers) setPassPicture(contract model.Address, jpeg []byte) error {
 	if err := s.Labels.SetPicture(contract, jpeg); err != nil || s.Passes == nil {
 		return err
 	}
 	return s.Passes.PictureChanged(contract)
 }
 
-func (s *Server) passOfPage(r *http.Request) (model.TokenRef, error) {
+func (s *Handlers) passOfPage(r *http.Request) (model.TokenRef, error) {
 	if s.Passes == nil {
-		return model.TokenRef{}, fault.New("origin/api.passOfPage", fault.NotFound, "this origin has no such pass")
+		return model.TokenRef{}, fault.New("origin/api/shop.passOfPage", fault.NotFound, "this origin has no such pass")
 	}
 	return s.Passes.ByPage(r.PathValue("page"))
 }
 
 // passPage answers GET /pass/{page} with a redirect to the pass's first listed video. Anybody can follow the link, so
 // without one it leads to the home page, where holders find their unlisted videos.
-func (s *Server) passPage(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) passPage(w http.ResponseWriter, r *http.Request) error {
 	pass, err := s.passOfPage(r)
 	if err != nil {
 		return err
 	}
-	to := ""
-	if pages, ok := s.Cluster.(homePages); ok {
-		to = pages.HomeURL()
-	}
+	to := s.Cluster.HomeURL()
 	for _, v := range slices.Backward(s.Cluster.PassVideos(pass)) {
 		if v.Listed && v.WatchURL != "" {
 			to = v.WatchURL
@@ -85,7 +74,7 @@ func (s *Server) passPage(w http.ResponseWriter, r *http.Request) error {
 		}
 	}
 	if to == "" {
-		return fault.New("origin/api.passPage", fault.NotFound, "the videos of this pass are not listed: ask its creator for their links")
+		return fault.New("origin/api/shop.passPage", fault.NotFound, "the videos of this pass are not listed: ask its creator for their links")
 	}
 	w.Header().Set("Cache-Control", "public, max-age=60")
 	http.Redirect(w, r, to, http.StatusFound)
@@ -93,7 +82,7 @@ func (s *Server) passPage(w http.ResponseWriter, r *http.Request) error {
 }
 
 // publicPassPicture answers GET /pass/{page}/picture.
-func (s *Server) publicPassPicture(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) publicPassPicture(w http.ResponseWriter, r *http.Request) error {
 	pass, err := s.passOfPage(r)
 	if err != nil {
 		return err
@@ -130,5 +119,5 @@ func plainPicture(of model.Address) ([]byte, error) {
 	}
 	var out bytes.Buffer
 	err := (&png.Encoder{CompressionLevel: png.BestSpeed}).Encode(&out, picture)
-	return out.Bytes(), fault.Wrap("origin/api.plainPicture", err)
+	return out.Bytes(), fault.Wrap("origin/api/shop.plainPicture", err)
 }

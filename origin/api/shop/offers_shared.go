@@ -1,4 +1,4 @@
-package api
+package shop
 
 import (
 	"net/http"
@@ -10,9 +10,9 @@ import (
 )
 
 // offerOwner finds the series or the pass that a request names.
-func (s *Server) offerOwner(r *http.Request) (catalog.OfferOwner, error) {
+func (s *Handlers) offerOwner(r *http.Request) (catalog.OfferOwner, error) {
 	if r.PathValue("contract") == "" {
-		one, err := s.Series.GetSeries(r.Context(), seriesID(r))
+		one, err := s.GetSeries(r.Context(), model.SeriesID(r.PathValue("series")))
 		return catalog.OfSeries(one.ID), err
 	}
 	pass, _, err := s.passOf(r)
@@ -21,16 +21,16 @@ func (s *Server) offerOwner(r *http.Request) (catalog.OfferOwner, error) {
 }
 
 // getSharedOffer answers GET /v1/series/{series}/offer and GET /v1/passes/{contract}/offer?chain=.
-func (s *Server) getSharedOffer(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) getSharedOffer(w http.ResponseWriter, r *http.Request) error {
 	owner, err := s.offerOwner(r)
 	if err != nil {
 		return err
 	}
-	return rest.Send(w, http.StatusOK, s.Shop.SharedOffer(owner))
+	return rest.Send(w, http.StatusOK, s.Offers.SharedOffer(owner))
 }
 
 // patchSharedOffer answers PATCH on the same paths, {url, words, sales}. What it does not name stays.
-func (s *Server) patchSharedOffer(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) patchSharedOffer(w http.ResponseWriter, r *http.Request) error {
 	owner, err := s.offerOwner(r)
 	if err != nil {
 		return err
@@ -54,10 +54,10 @@ func (s *Server) patchSharedOffer(w http.ResponseWriter, r *http.Request) error 
 			o.Sales = given.Sales
 		}
 	}
-	next := s.Shop.SharedOffer(owner)
+	next := s.Offers.SharedOffer(owner)
 	edit(&next)
 	if next.URL == "" && next.Words != "" {
-		return fault.At("origin/api.patchSharedOffer", fault.Invalid, "/words", "words requires a url")
+		return fault.At("origin/api/shop.patchSharedOffer", fault.Invalid, "/words", "words requires a url")
 	}
 	if err := checkOffer(next); err != nil && !next.IsZero() {
 		return err
@@ -66,7 +66,7 @@ func (s *Server) patchSharedOffer(w http.ResponseWriter, r *http.Request) error 
 	if err != nil {
 		return err
 	}
-	stored, err := s.Shop.EditOffer(r.Context(), owner, edit)
+	stored, err := s.Offers.EditOffer(r.Context(), owner, edit)
 	if err != nil {
 		return err
 	}

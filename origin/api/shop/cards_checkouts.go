@@ -1,4 +1,4 @@
-package api
+package shop
 
 import (
 	"cmp"
@@ -12,25 +12,14 @@ import (
 	"github.com/streamgate/streamgate/origin/shop/cards"
 )
 
-// checkoutRoutes are for buyers, who have no account, and for Stripe.
-func (s *Server) checkoutRoutes() []rest.Route {
-	return []rest.Route{
-		{Pattern: "GET /buy", Handle: s.studio(Studio.ClaimPage)}, // the page tells itself apart by its path
-		{Pattern: "POST /v1/checkouts:readSale", Handle: s.readCardSale},
-		{Pattern: "POST /v1/checkouts", Handle: s.startCheckout},
-		{Pattern: "POST /v1/checkouts:read", Handle: s.readCheckout},
-		{Pattern: "POST " + cards.WebhookPath, Handle: s.takeStripeEvent},
-	}
-}
-
-func (s *Server) sellsByCard() error {
+func (s *Handlers) sellsByCard() error {
 	if s.Cards == nil {
-		return fault.New("origin/api.sellsByCard", fault.NotFound, "this origin does not sell by card")
+		return fault.New("origin/api/shop.sellsByCard", fault.NotFound, "this origin does not sell by card")
 	}
 	return nil
 }
 
-func (s *Server) checkoutRequest(w http.ResponseWriter, r *http.Request, in any) error {
+func (s *Handlers) checkoutRequest(w http.ResponseWriter, r *http.Request, in any) error {
 	w.Header().Set("Cache-Control", "no-store")
 	return cmp.Or(s.claimRequest(w, r, in), s.sellsByCard())
 }
@@ -54,7 +43,7 @@ type shopPrice struct {
 }
 
 // readCardSale answers POST /v1/checkouts:readSale {sale}, so that nobody makes a passkey in vain.
-func (s *Server) readCardSale(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) readCardSale(w http.ResponseWriter, r *http.Request) error {
 	var in struct {
 		Sale string `json:"sale"`
 	}
@@ -78,7 +67,7 @@ func (s *Server) readCardSale(w http.ResponseWriter, r *http.Request) error {
 }
 
 // startCheckout answers POST /v1/checkouts {sale, video, earlier} with a recipient as for a claim.
-func (s *Server) startCheckout(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) startCheckout(w http.ResponseWriter, r *http.Request) error {
 	var in struct {
 		Sale    string `json:"sale"`
 		Video   string `json:"video"`
@@ -103,7 +92,7 @@ func (s *Server) startCheckout(w http.ResponseWriter, r *http.Request) error {
 }
 
 // readCheckout answers POST /v1/checkouts:read {secret}.
-func (s *Server) readCheckout(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) readCheckout(w http.ResponseWriter, r *http.Request) error {
 	var in struct {
 		Secret string `json:"secret"`
 	}
@@ -118,7 +107,7 @@ func (s *Server) readCheckout(w http.ResponseWriter, r *http.Request) error {
 }
 
 // takeStripeEvent answers POST /v1/cards/webhook.
-func (s *Server) takeStripeEvent(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) takeStripeEvent(w http.ResponseWriter, r *http.Request) error {
 	body, err := rest.ReadBody(w, r)
 	if err = cmp.Or(s.sellsByCard(), err); err != nil {
 		return err

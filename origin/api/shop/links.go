@@ -1,4 +1,4 @@
-package api
+package shop
 
 import (
 	"cmp"
@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/mail"
@@ -28,12 +27,12 @@ type orderBody struct {
 	*mail.Status       // nil unless its link was to be sent by email
 }
 
-func (s *Server) orderOf(o passes.Order) orderBody {
+func (s *Handlers) orderOf(o passes.Order) orderBody {
 	notBurnt := o.State == passes.OrderCancelling || o.State == passes.OrderFailed
 	return orderBody{o, o.Cancelled && notBurnt && !o.Wallet.IsZero(), s.mailStatus(o)}
 }
 
-func (s *Server) mailStatus(o passes.Order) *mail.Status {
+func (s *Handlers) mailStatus(o passes.Order) *mail.Status {
 	if s.Mail == nil {
 		return nil
 	}
@@ -47,13 +46,13 @@ type claimLink struct {
 	Warning string `json:"warning,omitempty"`
 }
 
-func (s *Server) linkOf(r *http.Request, o passes.Order) claimLink {
-	return claimLink{orderBody: s.orderOf(o), URL: s.pageURL(r) + "claim#" + o.Secret}
+func (s *Handlers) linkOf(r *http.Request, o passes.Order) claimLink {
+	return claimLink{orderBody: s.orderOf(o), URL: s.PageURL(r) + "claim#" + o.Secret}
 }
 
 // makeClaimLink answers POST /v1/passes/{contract}/claim_links {order_id, name, email, mail, lasts_seconds or
 // paid_until, again}.
-func (s *Server) makeClaimLink(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) makeClaimLink(w http.ResponseWriter, r *http.Request) error {
 	var in struct {
 		passes.NewOrder
 		Mail  string    `json:"mail"`
@@ -94,13 +93,13 @@ func (s *Server) makeClaimLink(w http.ResponseWriter, r *http.Request) error {
 
 func checkPaidUntil(until time.Time, lasts int64) error {
 	if lasts != 0 || until.After(time.Now().AddDate(99, 0, 0)) {
-		return fault.At("origin/api.checkPaidUntil", fault.Invalid, "/paid_until", "want a time within 99 years, and no lasts_seconds")
+		return fault.At("origin/api/shop.checkPaidUntil", fault.Invalid, "/paid_until", "want a time within 99 years, and no lasts_seconds")
 	}
 	return nil
 }
 
 // cancelClaimLink answers POST /v1/passes/{contract}/claim_links:cancel {order_id}.
-func (s *Server) cancelClaimLink(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) cancelClaimLink(w http.ResponseWriter, r *http.Request) error {
 	var in struct {
 		ID string `json:"order_id"`
 	}
@@ -120,7 +119,7 @@ func (s *Server) cancelClaimLink(w http.ResponseWriter, r *http.Request) error {
 }
 
 // replaceClaimLink answers POST /v1/passes/{contract}/claim_links:replace {order_id}.
-func (s *Server) replaceClaimLink(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) replaceClaimLink(w http.ResponseWriter, r *http.Request) error {
 	var in struct {
 		ID string `json:"order_id"`
 	}
@@ -137,7 +136,7 @@ func (s *Server) replaceClaimLink(w http.ResponseWriter, r *http.Request) error 
 }
 
 // eraseClaimLink answers POST /v1/passes/{contract}/claim_links:erase {token_id}.
-func (s *Server) eraseClaimLink(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) eraseClaimLink(w http.ResponseWriter, r *http.Request) error {
 	var in struct {
 		Token string `json:"token_id"`
 	}
@@ -152,7 +151,7 @@ func (s *Server) eraseClaimLink(w http.ResponseWriter, r *http.Request) error {
 }
 
 // listClaimLinks answers GET /v1/passes/{contract}/claim_links?q=&state=&mail_state=, newest first and without the links.
-func (s *Server) listClaimLinks(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) listClaimLinks(w http.ResponseWriter, r *http.Request) error {
 	contract, err := s.passRequest(w, r, nil)
 	size, token, bad := rest.PageQuery(r, "q", "state", "mail_state")
 	if err = cmp.Or(err, bad); err != nil {
@@ -191,41 +190,4 @@ func (s *Server) listClaimLinks(w http.ResponseWriter, r *http.Request) error {
 		more["mail_counts"] = mailCounts
 	}
 	return rest.SendListWith(w, "claim_links", orders, next, more)
-}
-
-// eachClaimLink lists the unused links as grants. Their ids are CONTRACT-TOKEN.
-func (s *Server) eachClaimLink(_ context.Context, fn func(grant)) error {
-	if s.Passes == nil {
-		return nil
-	}
-	for _, c := range s.Passes.List() {
-		orders, err := s.Passes.Orders(c.Contract)
-		if err != nil {
-			return err
-		}
-		for _, o := range orders {
-			if o.State == passes.OrderOpen {
-				g := grant{ID: c.Contract.String() + "-" + o.Token, Name: c.Name, CreatedAt: o.CreatedAt}
-				fn(g.backedBy(o.Maker, account.ToUse(account.VideosWrite)))
-			}
-		}
-	}
-	return nil
-}
-
-func (s *Server) endClaimLinks(_ context.Context, all []grant) (first error) {
-	numbers := map[model.Address][]int64{}
-	for _, g := range all {
-		address, token, _ := strings.Cut(g.ID, "-")
-		contract, err := rest.WalletOf("grant", address)
-		number, bad := passNumber(token)
-		if err = cmp.Or(err, bad); err != nil {
-			return err
-		}
-		numbers[contract] = append(numbers[contract], number)
-	}
-	for contract, some := range numbers {
-		first = cmp.Or(first, s.Passes.EndLinks(contract, some))
-	}
-	return first
 }

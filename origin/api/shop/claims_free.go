@@ -1,4 +1,4 @@
-package api
+package shop
 
 import (
 	"cmp"
@@ -24,7 +24,7 @@ type freeSaleBody struct {
 
 // offeredSale finds a sale in the offer of a video. A sale's address is public, but a pass's link leads to its unlisted
 // videos. So the caller must know one of them.
-func (s *Server) offeredSale(ctx context.Context, in freeSaleBody) (model.SaleRef, error) {
+func (s *Handlers) offeredSale(ctx context.Context, in freeSaleBody) (model.SaleRef, error) {
 	contract, err := rest.WalletOf("/sale", in.Sale)
 	if err != nil {
 		return model.SaleRef{}, err
@@ -36,13 +36,13 @@ func (s *Server) offeredSale(ctx context.Context, in freeSaleBody) (model.SaleRe
 	sales := cmp.Or(offer, &model.Offer{}).Sales
 	i := slices.IndexFunc(sales, func(ref model.SaleRef) bool { return ref.Contract == contract })
 	if i < 0 {
-		return model.SaleRef{}, fault.New("origin/api.offeredSale", fault.NotFound, "no published video with this id offers this sale")
+		return model.SaleRef{}, fault.New("origin/api/shop.offeredSale", fault.NotFound, "no published video with this id offers this sale")
 	}
 	return sales[i], nil
 }
 
 // readFreeOffer answers POST /v1/claims:readFree {video, sale}, so that nobody makes a passkey in vain.
-func (s *Server) readFreeOffer(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) readFreeOffer(w http.ResponseWriter, r *http.Request) error {
 	var in freeSaleBody
 	if err := s.claimRequest(w, r, &in); err != nil {
 		return err
@@ -70,8 +70,8 @@ func (s *Server) readFreeOffer(w http.ResponseWriter, r *http.Request) error {
 
 // claimFree answers POST /v1/claims:free {video, sale, request_id, passkey, credential_id, device_bound} with the secret
 // of the pass's link.
-func (s *Server) claimFree(w http.ResponseWriter, r *http.Request) error {
-	const op = "origin/api.claimFree"
+func (s *Handlers) claimFree(w http.ResponseWriter, r *http.Request) error {
+	const op = "origin/api/shop.claimFree"
 	var in struct {
 		freeSaleBody
 		recipientBody

@@ -1,4 +1,4 @@
-package api
+package shop
 
 import (
 	"context"
@@ -25,8 +25,8 @@ type priceFields struct {
 }
 
 // tokenPrice completes a price with a currency that a chain lists, and checks that against the token itself.
-func (s *Server) tokenPrice(ctx context.Context, chain model.ChainID, in priceFields) (model.TokenPrice, error) {
-	const op = "origin/api.tokenPrice"
+func (s *Handlers) tokenPrice(ctx context.Context, chain model.ChainID, in priceFields) (model.TokenPrice, error) {
+	const op = "origin/api/shop.tokenPrice"
 	c, err := in.currency(s.Cluster.Currencies(chain))
 	if err != nil {
 		return model.TokenPrice{}, err
@@ -52,7 +52,7 @@ func (s *Server) tokenPrice(ctx context.Context, chain model.ChainID, in priceFi
 // currency finds the listed currency that agrees with all that a request says about it.
 func (in priceFields) currency(listed []model.Currency) (model.Currency, error) {
 	refuse := func(field, format string, args ...any) (model.Currency, error) {
-		return model.Currency{}, fault.At("origin/api.currency", fault.Invalid, "/price/"+field, format, args...)
+		return model.Currency{}, fault.At("origin/api/shop.currency", fault.Invalid, "/price/"+field, format, args...)
 	}
 	if in.Token != "" {
 		token, err := evm.ParseAddress(in.Token)

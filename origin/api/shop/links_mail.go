@@ -1,4 +1,4 @@
-package api
+package shop
 
 import (
 	"cmp"
@@ -16,17 +16,17 @@ import (
 )
 
 // needMail returns an error that says what the operator must set up, unless the origin sends email.
-func (s *Server) needMail() error {
+func (s *Handlers) needMail() error {
 	if s.Mail == nil {
-		return fault.New("origin/api.needMail", fault.Conflict, "this origin sends no email: the operator must set origin.mail")
+		return fault.New("origin/api/shop.needMail", fault.Conflict, "this origin sends no email: the operator must set origin.mail")
 	}
 	return nil
 }
 
 // checkRecipient fails unless email can be sent to an address.
-func (s *Server) checkRecipient(address string) error {
+func (s *Handlers) checkRecipient(address string) error {
 	if _, err := relay.Address(address); err != nil {
-		return cmp.Or(s.needMail(), fault.At("origin/api.checkRecipient", fault.Invalid, "/mail", "want one email address"))
+		return cmp.Or(s.needMail(), fault.At("origin/api/shop.checkRecipient", fault.Invalid, "/mail", "want one email address"))
 	}
 	return s.needMail()
 }
@@ -35,8 +35,8 @@ func (s *Server) checkRecipient(address string) error {
 func canBeMailed(o passes.Order) bool { return !o.IsCancelled() && o.State != passes.OrderEnded }
 
 // mailLink sends the link of an order to an address, or to the one that it has.
-func (s *Server) mailLink(contract model.Address, id, address string, again bool) (passes.Order, error) {
-	const op = "origin/api.mailLink"
+func (s *Handlers) mailLink(contract model.Address, id, address string, again bool) (passes.Order, error) {
+	const op = "origin/api/shop.mailLink"
 	o, err := s.Passes.TrustMailbox(contract, id, address)
 	switch {
 	case err != nil:
@@ -51,7 +51,7 @@ func (s *Server) mailLink(contract model.Address, id, address string, again bool
 }
 
 // mailClaimLink answers POST /v1/passes/{contract}/claim_links:mail {order_id, mail?}.
-func (s *Server) mailClaimLink(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) mailClaimLink(w http.ResponseWriter, r *http.Request) error {
 	var in struct {
 		ID   string `json:"order_id"`
 		Mail string `json:"mail"`
@@ -75,7 +75,7 @@ func (s *Server) mailClaimLink(w http.ResponseWriter, r *http.Request) error {
 }
 
 // mailListed sends the unused links of an import, and notes the entries that cannot get theirs. made is nil in a dry run.
-func (s *Server) mailListed(out *importAnswer, matches []passes.Match, made []passes.Order) error {
+func (s *Handlers) mailListed(out *importAnswer, matches []passes.Match, made []passes.Order) error {
 	// The loop finds these again, but knows the addresses of earlier imports too.
 	out.Notes = slices.DeleteFunc(out.Notes, func(n textfile.Note) bool { return n.Reason == walletlist.NoEmail })
 	var orders []passes.Order
@@ -108,18 +108,18 @@ func (s *Server) mailListed(out *importAnswer, matches []passes.Match, made []pa
 }
 
 // recoveryByMail reads the member recovery of a request.
-func (s *Server) recoveryByMail(value string) (bool, error) {
+func (s *Handlers) recoveryByMail(value string) (bool, error) {
 	switch value {
 	case "mail":
 		return true, s.needMail()
 	case "off":
 		return false, nil
 	}
-	return false, fault.At("origin/api.recoveryByMail", fault.Invalid, "/recovery", "%.20q: want mail or off", value)
+	return false, fault.At("origin/api/shop.recoveryByMail", fault.Invalid, "/recovery", "%.20q: want mail or off", value)
 }
 
 // setRecovery answers POST /v1/passes/{contract}:setRecovery {recovery}.
-func (s *Server) setRecovery(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) setRecovery(w http.ResponseWriter, r *http.Request) error {
 	var in struct {
 		Recovery string `json:"recovery"`
 	}

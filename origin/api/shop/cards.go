@@ -1,4 +1,4 @@
-package api
+package shop
 
 import (
 	"cmp"
@@ -20,8 +20,8 @@ type cardsBody struct {
 }
 
 // getCards answers GET /v1/cards.
-func (s *Server) getCards(w http.ResponseWriter, _ *http.Request) error {
-	out := cardsBody{StandIn: s.cfg.StripeStandIn}
+func (s *Handlers) getCards(w http.ResponseWriter, _ *http.Request) error {
+	out := cardsBody{StandIn: s.StripeStandIn}
 	if s.Cards != nil {
 		out.Status = s.Cards.Status()
 	}
@@ -29,15 +29,15 @@ func (s *Server) getCards(w http.ResponseWriter, _ *http.Request) error {
 }
 
 // needCards returns an error that says what the operator must set up, unless passes can be sold by card.
-func (s *Server) needCards() error {
+func (s *Handlers) needCards() error {
 	if s.Cards == nil {
-		return cmp.Or(s.whoPays(), fault.New("origin/api.needCards", fault.Conflict, "this origin does not sell by card"))
+		return cmp.Or(s.whoPays(), fault.New("origin/api/shop.needCards", fault.Conflict, "this origin does not sell by card"))
 	}
 	return nil
 }
 
 // connectCards answers PUT /v1/cards {key, force}.
-func (s *Server) connectCards(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) connectCards(w http.ResponseWriter, r *http.Request) error {
 	var in struct {
 		Key   string `json:"key"`
 		Force bool   `json:"force"`
@@ -55,7 +55,7 @@ func (s *Server) connectCards(w http.ResponseWriter, r *http.Request) error {
 }
 
 // disconnectCards answers DELETE /v1/cards?force=.
-func (s *Server) disconnectCards(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) disconnectCards(w http.ResponseWriter, r *http.Request) error {
 	if err := s.needCards(); err != nil {
 		return err
 	}
@@ -71,14 +71,14 @@ func (s *Server) disconnectCards(w http.ResponseWriter, r *http.Request) error {
 }
 
 // reviewMembers has the subscription of a pass ended that was just taken back.
-func (s *Server) reviewMembers() {
+func (s *Handlers) reviewMembers() {
 	if s.Cards != nil {
 		s.Cards.ReviewMembers()
 	}
 }
 
 // listCardOrders answers GET /v1/card_orders?pass=&state=&token_id=.
-func (s *Server) listCardOrders(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) listCardOrders(w http.ResponseWriter, r *http.Request) error {
 	query := r.URL.Query()
 	size, token, err := rest.PageQuery(r, "pass", "state", "token_id")
 	pass, bad := rest.OptionalWallet("pass", query.Get("pass"))
@@ -87,7 +87,7 @@ func (s *Server) listCardOrders(w http.ResponseWriter, r *http.Request) error {
 	}
 	state := cards.State(query.Get("state"))
 	if !slices.Contains([]cards.State{"", cards.Paid, cards.Fulfilled, cards.Unfulfilled, cards.Refunded, cards.Disputed}, state) {
-		return fault.At("origin/api.listCardOrders", fault.Invalid, "state", "%.20q: want paid, fulfilled, unfulfilled, refunded or disputed", state)
+		return fault.At("origin/api/shop.listCardOrders", fault.Invalid, "state", "%.20q: want paid, fulfilled, unfulfilled, refunded or disputed", state)
 	}
 	var all []cards.Order
 	if s.Cards != nil {
@@ -101,7 +101,7 @@ func (s *Server) listCardOrders(w http.ResponseWriter, r *http.Request) error {
 }
 
 // changeCardOrder answers POST /v1/card_orders/{order}:refund and :settle.
-func (s *Server) changeCardOrder(change func(*cards.Service, context.Context, string) (cards.Order, error)) rest.Handler {
+func (s *Handlers) changeCardOrder(change func(*cards.Service, context.Context, string) (cards.Order, error)) rest.Handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
 		if err := s.needCards(); err != nil {
 			return err

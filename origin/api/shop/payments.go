@@ -1,4 +1,4 @@
-package api
+package shop
 
 import (
 	"net/http"
@@ -8,7 +8,7 @@ import (
 )
 
 // getPayments answers GET /v1/payments. The field chains is empty if nobody pays for passes.
-func (s *Server) getPayments(w http.ResponseWriter, _ *http.Request) error {
+func (s *Handlers) getPayments(w http.ResponseWriter, _ *http.Request) error {
 	report := paystatus.Report{Chains: []paystatus.Status{}}
 	if s.Passes != nil {
 		report = s.Passes.Status()

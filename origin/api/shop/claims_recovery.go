@@ -1,4 +1,4 @@
-package api
+package shop
 
 import (
 	"cmp"
@@ -12,33 +12,23 @@ import (
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
-// recoveryRoutes are for buyers who have lost a link or a passkey. Their mailbox is their only credential.
-func (s *Server) recoveryRoutes() []rest.Route {
-	return []rest.Route{
-		{Pattern: "GET /recover", Handle: s.recoveryPage},
-		{Pattern: "POST /v1/claims:resend", Handle: s.resendLinks},
-		{Pattern: "POST /v1/claims:readRecovery", Handle: s.readRecovery},
-		{Pattern: "POST /v1/claims:recover", Handle: s.recoverPasses},
-	}
-}
-
-func (s *Server) offersRecovery() error {
+func (s *Handlers) offersRecovery() error {
 	if s.Mail == nil {
-		return fault.New("origin/api.offersRecovery", fault.NotFound, "this origin sends no email: ask whoever gave you the pass")
+		return fault.New("origin/api/shop.offersRecovery", fault.NotFound, "this origin sends no email: ask whoever gave you the pass")
 	}
 	return nil
 }
 
 // recoveryPage answers GET /recover with the claim page, which tells the two apart.
-func (s *Server) recoveryPage(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) recoveryPage(w http.ResponseWriter, r *http.Request) error {
 	if err := s.offersRecovery(); err != nil {
 		return err
 	}
-	return s.studio(Studio.ClaimPage)(w, r)
+	return s.ClaimPage(w, r)
 }
 
 // resendLinks answers POST /v1/claims:resend {mail}, in the same way for every address.
-func (s *Server) resendLinks(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) resendLinks(w http.ResponseWriter, r *http.Request) error {
 	var in struct {
 		Mail string `json:"mail"`
 	}
@@ -47,7 +37,7 @@ func (s *Server) resendLinks(w http.ResponseWriter, r *http.Request) error {
 	}
 	address := strings.TrimSpace(in.Mail)
 	if len(address) > walletlist.MaxEmail || !walletlist.IsEmail(address) {
-		return fault.At("origin/api.resendLinks", fault.Invalid, "/mail", "want one email address")
+		return fault.At("origin/api/shop.resendLinks", fault.Invalid, "/mail", "want one email address")
 	}
 	if err := s.Mail.AskForLinks(address, fairshare.Client(r.RemoteAddr).String()); err != nil {
 		return err
@@ -62,7 +52,7 @@ type recoveredPass struct {
 }
 
 // readRecovery answers POST /v1/claims:readRecovery {token}. It changes nothing.
-func (s *Server) readRecovery(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) readRecovery(w http.ResponseWriter, r *http.Request) error {
 	var in struct {
 		Token string `json:"token"`
 	}
@@ -77,7 +67,7 @@ func (s *Server) readRecovery(w http.ResponseWriter, r *http.Request) error {
 }
 
 // recoverPasses answers POST /v1/claims:recover {token, passkey, credential_id, device_bound}.
-func (s *Server) recoverPasses(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) recoverPasses(w http.ResponseWriter, r *http.Request) error {
 	var in struct {
 		Token string `json:"token"`
 		recipientBody
@@ -94,7 +84,7 @@ func (s *Server) recoverPasses(w http.ResponseWriter, r *http.Request) error {
 	return s.sendRecovery(w, moved, func(o passes.Order) string { return s.linkOf(r, o).URL })
 }
 
-func (s *Server) sendRecovery(w http.ResponseWriter, all []passes.Purchase, linkOf func(passes.Order) string) error {
+func (s *Handlers) sendRecovery(w http.ResponseWriter, all []passes.Purchase, linkOf func(passes.Order) string) error {
 	out := struct {
 		Passes        []recoveredPass `json:"passes"`
 		PasskeyDomain string          `json:"passkey_domain,omitempty"`

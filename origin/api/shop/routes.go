@@ -1,0 +1,130 @@
+package shop
+
+import (
+	"github.com/streamgate/streamgate/origin/account"
+	"github.com/streamgate/streamgate/origin/rest"
+	"github.com/streamgate/streamgate/origin/shop/cards"
+)
+
+// PublicRoutes lists the routes that need no account, under the file that has their handler.
+func (s *Handlers) PublicRoutes() []rest.Route {
+	return []rest.Route{
+		// claims.go: for whoever has a claim link, whose secret is their only credential, or wants a free pass.
+		{Pattern: "GET /claim", Handle: s.ClaimPage},
+		{Pattern: "POST /v1/claims:read", Handle: s.readClaim},
+		{Pattern: "POST /v1/claims", Handle: s.claim},
+		{Pattern: "POST /v1/claims:move", Handle: s.moveClaim},
+		{Pattern: "POST /v1/claims:readFree", Handle: s.readFreeOffer},
+		{Pattern: "POST /v1/claims:free", Handle: s.claimFree},
+		// claims_recovery.go: for buyers who have lost a link or a passkey. Their mailbox is their only credential.
+		{Pattern: "GET /recover", Handle: s.recoveryPage},
+		{Pattern: "POST /v1/claims:resend", Handle: s.resendLinks},
+		{Pattern: "POST /v1/claims:readRecovery", Handle: s.readRecovery},
+		{Pattern: "POST /v1/claims:recover", Handle: s.recoverPasses},
+		// cards_checkouts.go: for buyers, who have no account, and for Stripe.
+		{Pattern: "GET /buy", Handle: s.ClaimPage}, // the page tells itself apart by its path
+		{Pattern: "POST /v1/checkouts:readSale", Handle: s.readCardSale},
+		{Pattern: "POST /v1/checkouts", Handle: s.startCheckout},
+		{Pattern: "POST /v1/checkouts:read", Handle: s.readCheckout},
+		{Pattern: "POST " + cards.WebhookPath, Handle: s.takeStripeEvent},
+		// passes_profile.go: the addresses in the metadata of passes, which wallets and marketplaces call.
+		{Pattern: "GET /pass/{page}", Handle: s.passPage},
+		{Pattern: "GET /pass/{page}/picture", Handle: s.publicPassPicture},
+	}
+}
+
+// AccountRoutes lists the routes for the team. The caller must check each one's Scope, and audit its Action.
+func (s *Handlers) AccountRoutes() []rest.Route {
+	return []rest.Route{
+		// passes.go
+		{Pattern: "GET /v1/passes", Scope: account.VideosRead, Handle: s.listPasses},
+		{Pattern: "POST /v1/passes", Scope: account.VideosWrite, Handle: s.createPasses, Action: "passes.create"},
+		{Pattern: "POST /v1/passes/{contract}:retry", Scope: account.VideosWrite, Handle: s.retryPasses,
+			Action: "passes.retry"},
+		{Pattern: "POST /v1/passes/{contract}:give", Scope: account.VideosWrite, Handle: s.givePasses, Action: "passes.give"},
+		{Pattern: "GET /v1/passes/{contract}/wallets", Scope: account.VideosRead, Handle: s.givenPasses},
+		{Pattern: "GET /v1/passes/{contract}", Scope: account.VideosRead, Handle: s.getPass},
+		// passes_profile.go
+		{Pattern: "POST /v1/passes/{contract}:setProfile", Scope: account.VideosWrite, Handle: s.setPassProfile,
+			Action: "passes.setProfile"},
+		// customers.go. The export names people, so its answer is not stored.
+		{Pattern: "GET /v1/customers", Scope: account.SessionsRead, Handle: s.listCustomers},
+		{Pattern: "GET /v1/customers/{customer}", Scope: account.SessionsRead, Handle: s.getCustomer},
+		{Pattern: "GET /v1/customers:export", Scope: account.SessionsRead, Handle: s.exportCustomers,
+			Action: "customers.export", Secret: true},
+		// passes_holders.go
+		{Pattern: "GET /v1/passes/{contract}/holders", Scope: account.SessionsRead, Handle: s.passHolders},
+		{Pattern: "POST /v1/passes/{contract}:renew", Scope: account.VideosWrite, Handle: s.renewPass,
+			Action: "passes.renew"},
+		{Pattern: "POST /v1/passes/{contract}:takeBack", Scope: account.VideosWrite, Handle: s.takeBackPass,
+			Action: "passes.takeBack"},
+		// passes_labels.go
+		{Pattern: "GET /v1/passes/{contract}/picture", Scope: account.VideosRead, Handle: s.getPassPicture},
+		{Pattern: "PUT /v1/passes/{contract}/picture", Scope: account.VideosWrite, Handle: s.putPassPicture,
+			Action: "passes.setPicture", Stream: true},
+		{Pattern: "DELETE /v1/passes/{contract}/picture", Scope: account.VideosWrite, Handle: s.deletePassPicture,
+			Action: "passes.removePicture"},
+		{Pattern: "POST /v1/wallets:getNames", Scope: account.SessionsRead, Handle: s.walletNames},
+		{Pattern: "POST /v1/wallets:setNames", Scope: account.VideosWrite, Handle: s.setWalletNames,
+			Action: "wallets.setNames"},
+		// links.go. The answers name people, so they are not stored; an order's id makes a retry safe.
+		{Pattern: "GET /v1/passes/{contract}/claim_links", Scope: account.SessionsRead, Handle: s.listClaimLinks},
+		{Pattern: "POST /v1/passes/{contract}/claim_links", Scope: account.VideosWrite, Handle: s.makeClaimLink,
+			Action: "claimLink.create", Secret: true},
+		{Pattern: "POST /v1/passes/{contract}/claim_links:import", Scope: account.VideosWrite, Handle: s.importClaimLinks,
+			Action: "claimLink.import", Secret: true},
+		{Pattern: "POST /v1/passes/{contract}/claim_links:cancel", Scope: account.VideosWrite, Handle: s.cancelClaimLink,
+			Action: "claimLink.cancel", Secret: true},
+		{Pattern: "POST /v1/passes/{contract}/claim_links:replace", Scope: account.VideosWrite,
+			Handle: s.replaceClaimLink, Action: "claimLink.replace", Secret: true},
+		{Pattern: "POST /v1/passes/{contract}/claim_links:erase", Scope: account.PeopleWrite, Handle: s.eraseClaimLink,
+			Action: "claimLink.erase"},
+		// links_mail.go
+		{Pattern: "POST /v1/passes/{contract}/claim_links:mail", Scope: account.VideosWrite, Handle: s.mailClaimLink,
+			Action: "claimLink.mail", Secret: true},
+		{Pattern: "POST /v1/passes/{contract}:setRecovery", Scope: account.VideosWrite, Handle: s.setRecovery,
+			Action: "passes.setRecovery"},
+		// payments.go. Editors and operators both need it, and it names nobody.
+		{Pattern: "GET /v1/payments", Scope: account.VideosRead, Handle: s.getPayments},
+		// sales.go
+		{Pattern: "GET /v1/passes/{contract}/sales", Scope: account.VideosRead, Handle: s.listPassSales},
+		{Pattern: "POST /v1/passes/{contract}/sales", Scope: account.VideosWrite, Handle: s.sellPasses,
+			Action: "sale.create"},
+		{Pattern: "POST /v1/passes/{contract}/sales/{sale}:end", Scope: account.VideosWrite, Handle: s.endPassSale,
+			Action: "sale.end"},
+		{Pattern: "POST /v1/passes/{contract}/sales/{sale}:offer", Scope: account.VideosWrite, Handle: s.offerPassSale,
+			Action: "sale.offer"},
+
+		// cards.go. The key decides who gets the money, so only owners change it.
+		{Pattern: "GET /v1/cards", Scope: account.VideosRead, Handle: s.getCards},
+		{Pattern: "PUT /v1/cards", Scope: account.PeopleWrite, Handle: s.connectCards, Action: "cards.connect", Secret: true},
+		{Pattern: "DELETE /v1/cards", Scope: account.PeopleWrite, Handle: s.disconnectCards, Action: "cards.disconnect"},
+		{Pattern: "GET /v1/card_orders", Scope: account.SessionsRead, Handle: s.listCardOrders},
+		{Pattern: "POST /v1/card_orders/{order}:refund", Scope: account.PeopleWrite, Handle: s.changeCardOrder((*cards.Service).Refund),
+			Action: "cardOrder.refund"},
+		{Pattern: "POST /v1/card_orders/{order}:settle", Scope: account.VideosWrite, Handle: s.changeCardOrder((*cards.Service).Settle),
+			Action: "cardOrder.settle"},
+		// cards_sales.go
+		{Pattern: "GET /v1/passes/{contract}/card_sales", Scope: account.VideosRead, Handle: s.listCardSales},
+		{Pattern: "POST /v1/passes/{contract}/card_sales", Scope: account.VideosWrite, Handle: s.sellByCard, Action: "cardSale.create"},
+		{Pattern: "POST /v1/passes/{contract}/card_sales/{sale}:end", Scope: account.VideosWrite, Handle: s.endCardSale,
+			Action: "cardSale.end"},
+
+		// sales_prepare.go
+		{Pattern: "POST /v1/sales:prepare", Scope: account.VideosWrite, Handle: s.prepareSale},
+		{Pattern: "GET /v1/sales/{contract}", Scope: account.VideosRead, Handle: s.sale},
+
+		// offers.go
+		{Pattern: "GET /v1/videos/{video}/offer", Scope: account.VideosRead, Handle: s.getOffer},
+		{Pattern: "PUT /v1/videos/{video}/offer", Scope: account.VideosWrite, Handle: s.putOffer, Action: "offer.set"},
+		{Pattern: "DELETE /v1/videos/{video}/offer", Scope: account.VideosWrite, Handle: s.deleteOffer, Action: "offer.remove"},
+
+		// offers_shared.go
+		{Pattern: "GET /v1/series/{series}/offer", Scope: account.VideosRead, Handle: s.getSharedOffer},
+		{Pattern: "PATCH /v1/series/{series}/offer", Scope: account.VideosWrite, Handle: s.patchSharedOffer,
+			Action: "series.setOffer"},
+		{Pattern: "GET /v1/passes/{contract}/offer", Scope: account.VideosRead, Handle: s.getSharedOffer},
+		{Pattern: "PATCH /v1/passes/{contract}/offer", Scope: account.VideosWrite, Handle: s.patchSharedOffer,
+			Action: "passes.setOffer"},
+	}
+}
