@@ -43,7 +43,7 @@ func (c contracts) Known(ctx context.Context) ([]gatebuilder.Known, error) {
 	if c.passes == nil {
 		return out, nil
 	}
-	for _, p := range c.passes.List() {
+	for _, p := range c.passes.Collections.List() {
 		ref := model.TokenRef{Chain: p.Chain, Contract: p.Contract}
 		if !slices.ContainsFunc(out, func(k gatebuilder.Known) bool { return k.Ref == ref }) {
 			out = append(out, gatebuilder.Known{Ref: ref})

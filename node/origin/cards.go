@@ -54,7 +54,7 @@ func (r *role) buildCards(outbox *mail.Outbox) (err error) {
 
 // Membership returns the membership that pays for a wallet's pass.
 func (p pages) Membership(_ context.Context, pass model.TokenRef, w model.Wallet) (model.Membership, error) {
-	if p.cards != nil && p.passes.Made(pass) {
+	if p.cards != nil && p.passes.Collections.Made(pass) {
 		if m := p.cards.MembershipIn(pass.Contract, w); m != nil {
 			return *m, nil
 		}

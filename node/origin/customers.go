@@ -11,10 +11,7 @@ import (
 // buildCustomers builds the list of customers. The passes must be built first.
 func (r *role) buildCustomers(labels *passes.Labels) (*customers.Directory, error) {
 	cfg := customers.Config{Index: cluster{r}, Gated: r.gatedPasses, Names: labels, Viewings: r.stream.viewings,
-		Title: r.catalog.Title, Log: r.Log.Named("customers")}
-	if r.passes != nil { // a nil pointer in an interface is not nil
-		cfg.Collections = r.passes
-	}
+		Collections: customers.CollectionsOf(r.passes), Title: r.catalog.Title, Log: r.Log.Named("customers")}
 	d, err := customers.New(cfg)
 	if err == nil {
 		r.parts.AddService("holders for the list of customers", d.Run)

@@ -50,7 +50,7 @@ func (p pages) ManagedPasses(ctx context.Context) (out model.ManagedPasses, _ er
 		return out, nil
 	}
 	places := map[model.TokenRef]int{}
-	for _, c := range p.passes.List() {
+	for _, c := range p.passes.Collections.List() {
 		if c.State == passes.Done {
 			ref := model.TokenRef{Chain: c.Chain, Contract: c.Contract}
 			places[ref] = len(out.Passes)
@@ -78,7 +78,7 @@ func (p pages) ManagedPasses(ctx context.Context) (out model.ManagedPasses, _ er
 
 // PassVideos returns the videos whose gates name a managed pass.
 func (p pages) PassVideos(ctx context.Context, pass model.TokenRef) (model.PassVideos, error) {
-	if p.passes == nil || !p.passes.Made(pass) {
+	if p.passes == nil || !p.passes.Collections.Made(pass) {
 		return model.PassVideos{}, fault.New("node/origin.PassVideos", fault.NotFound, "this origin did not make the pass %s", pass.Contract)
 	}
 	var named []catalog.Gated

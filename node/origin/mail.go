@@ -25,14 +25,14 @@ func (r *role) buildMail() (*mail.Outbox, error) {
 	if err != nil {
 		return nil, err
 	}
-	outbox, err := mail.Open(mail.Config{DB: r.rows, Relay: server, DailyLimit: o.Mail.Limit(), Orders: r.passes,
+	outbox, err := mail.Open(mail.Config{DB: r.rows, Relay: server, DailyLimit: o.Mail.Limit(), Buyers: r.passes.Buyers,
 		Backs:      func(m account.Maker) bool { return r.accounts.Valid(m, account.ToUse(account.VideosWrite)) },
 		Membership: func(order passes.Order) *model.Membership { return r.cards.Membership(order) }, // they are built next
 		Brand:      func() brand.Brand { return look().Brand },
 		PublicURL:  strings.TrimSuffix(o.PublicURL, "/"), Log: r.Log.Named("mail")})
 	if err == nil {
 		r.parts.AddService("outbox of emails", outbox.Run)
-		r.parts.AddService("reminders for members", func(ctx context.Context) error { return outbox.RunReminders(ctx, r.passes) })
+		r.parts.AddService("reminders for members", func(ctx context.Context) error { return outbox.RunReminders(ctx, r.passes.Holders) })
 	}
 	return outbox, err
 }

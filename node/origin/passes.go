@@ -47,8 +47,8 @@ func (r *role) buildPasses(labels *passes.Labels) (err error) {
 
 // monitorPayments reports the balance, the budget and the waiting steps. A standby builds none of this.
 func (r *role) monitorPayments() {
-	paymonitor.NewMetrics(r.Metrics, r.passes)
-	monitor := paymonitor.New(r.passes, r.Log)
+	paymonitor.NewMetrics(r.Metrics, r.passes.Payments)
+	monitor := paymonitor.New(r.passes.Payments, r.Log)
 	r.parts.AddService("warnings about payments", monitor.Run)
 	r.parts.AddCheck(monitor.Check)
 	r.parts.Payments = monitor
@@ -100,7 +100,7 @@ func (r *role) passkeys(gate json.RawMessage) model.Passkeys {
 	if err != nil {
 		return model.Passkeys{}
 	}
-	made := slices.DeleteFunc(g.Rule.Contracts(), func(ref model.TokenRef) bool { return !r.passes.Made(ref) })
+	made := slices.DeleteFunc(g.Rule.Contracts(), func(ref model.TokenRef) bool { return !r.passes.Collections.Made(ref) })
 	if len(made) == 0 {
 		return model.Passkeys{}
 	}

@@ -20,7 +20,7 @@ func crowd(round int) (wallets []model.Wallet) {
 // giveAll returns when all gifts have arrived, or the process is dead.
 func (p *process) giveAll(contract model.Address, wallets []model.Wallet) {
 	p.t.Helper()
-	_, err := p.passes.Give(contract, wallets, 0)
+	_, err := p.passes.Holders.Give(contract, wallets, 0)
 	p.unlessDead(err)
 	p.await("the gifts", func() bool { return p.dead() || p.get(contract).Given.Waiting == 0 })
 	for _, w := range wallets {
@@ -65,7 +65,7 @@ func TestRestoredDatabaseMintsNoBatchAgain(t *testing.T) {
 	backup := w.backUp()
 	p = w.start(immortal)
 	p.giveAll(contract, wallets)
-	succeed(t, p.passes.TakeBack(t.Context(), contract, 3, model.Wallet{}))
+	succeed(t, p.passes.Holders.TakeBack(t.Context(), contract, 3, model.Wallet{}))
 	w.await("the burn", func() bool { return w.passesOf(contract, wallets[2]) == 0 })
 	p.stop()
 

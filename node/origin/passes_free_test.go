@@ -24,7 +24,7 @@ func (w *paying) giveaway(number uint32) (contract model.Address, sale model.Sal
 }
 
 func (p *process) askForFree(sale model.SaleRef, key passkeytest.Passkey, request string) (secret string, err error) {
-	return p.passes.ClaimFree(p.t.Context(), passes.FreeClaim{Sale: sale, To: passes.Credential{Key: key.Key}, Request: request})
+	return p.passes.Claims.ClaimFree(p.t.Context(), passes.FreeClaim{Sale: sale, To: passes.Credential{Key: key.Key}, Request: request})
 }
 
 // awaitLink returns when the order of a link is in a state, or the process is dead.
@@ -33,7 +33,7 @@ func (p *process) awaitLink(secret string, want passes.OrderState) (o passes.Ord
 	ended, end := context.WithCancel(p.t.Context())
 	end() // so that Look does not wait
 	p.await("the link to be "+string(want), func() bool {
-		_, o, _ = p.passes.Look(ended, secret)
+		_, o, _ = p.passes.Claims.Look(ended, secret)
 		return p.dead() || o.State == want
 	})
 	return o
@@ -104,7 +104,7 @@ func TestFreeOrderFailsQuietlyIfAWalletTakesTheLastPass(t *testing.T) {
 	secret, err := p.askForFree(sale, key, "")
 	succeed(t, err)
 	p.awaitLink(secret, passes.OrderFailed)
-	if p.passes.Claim(secret, passes.Recipient{Wallet: key.Account()}, anyMaker) == nil || w.passesOf(contract, key.Account()) != 0 {
+	if p.passes.Claims.Claim(secret, passes.Recipient{Wallet: key.Account()}, anyMaker) == nil || w.passesOf(contract, key.Account()) != 0 {
 		t.Error("the link of the failed order gives a pass")
 	}
 	w.wantEvents(model.PassFailed, 0)
@@ -123,12 +123,12 @@ func TestFreePassMovesAndIsReplacedLikeAnyOther(t *testing.T) {
 
 	move := signedMove(first, claimPage, o.MoveNonce, second.Account())
 	move.To.Passkey = passes.Credential{Key: second.Key, ID: "c2Vjb25k", DeviceBound: true}
-	succeed(t, p.passes.Move(secret, move))
+	succeed(t, p.passes.Claims.Move(secret, move))
 	if o = p.awaitLink(secret, passes.OrderClaimed); o.Passkey != move.To.Passkey || w.passesOf(contract, second.Account()) != 1 {
 		t.Errorf("the pass is on %+v", o.Passkey)
 	}
 
-	_, err = p.passes.Replace(contract, account.Maker{}, o.ID)
+	_, err = p.passes.Orders.Replace(contract, account.Maker{}, o.ID)
 	succeed(t, err)
 	if other, _ := p.askForFree(sale, first, "mine"); other != "" {
 		t.Error("the first request got the replacement link")
@@ -150,7 +150,7 @@ func TestPassMovesBetweenPasskeysOnlyThreeTimesADay(t *testing.T) {
 		next := passkeytest.New()
 		move := signedMove(key, claimPage, o.MoveNonce, next.Account())
 		move.To.Passkey.Key = next.Key
-		if err := p.passes.Move(o.Secret, move); (n == 4) != (fault.KindOf(err) == fault.TooMany) {
+		if err := p.passes.Claims.Move(o.Secret, move); (n == 4) != (fault.KindOf(err) == fault.TooMany) {
 			t.Fatalf("move %d: %v", n, err)
 		}
 		o, key = p.awaitLink(o.Secret, passes.OrderClaimed), next
@@ -165,12 +165,12 @@ func TestLinkSuggestsThePasskeyOfTheSameEmailAddress(t *testing.T) {
 	for i, id := range []string{"ada@yard.example", "lost@yard.example", "erased@yard.example", "1042"} {
 		credentials[id] = passes.Credential{Key: passkeytest.New().Key, ID: fmt.Sprint("aWQ", i)}
 		to := passes.Recipient{Wallet: credentials[id].Key.Account(), Passkey: credentials[id]}
-		succeed(t, p.passes.Claim(p.link(course, id).Secret, to, anyMaker))
+		succeed(t, p.passes.Claims.Claim(p.link(course, id).Secret, to, anyMaker))
 		p.awaitOrder(course, id, passes.OrderClaimed)
 	}
-	_, err := p.passes.Replace(course, account.Maker{}, "lost@yard.example")
+	_, err := p.passes.Orders.Replace(course, account.Maker{}, "lost@yard.example")
 	succeed(t, err)
-	succeed(t, p.passes.EraseWallet(credentials["erased@yard.example"].Key.Account()))
+	succeed(t, p.passes.Buyers.EraseWallet(credentials["erased@yard.example"].Key.Account()))
 	p.stop()
 
 	p = w.start(immortal)

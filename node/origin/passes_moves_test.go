@@ -25,7 +25,7 @@ const claimPage = "https://origin.video.example"
 func (p *process) claimWithPasskey(contract model.Address, id string, key passkeytest.Passkey) passes.Order {
 	p.t.Helper()
 	to := passes.Recipient{Wallet: key.Account(), Passkey: passes.Credential{Key: key.Key}}
-	succeed(p.t, p.passes.Claim(p.link(contract, id).Secret, to, anyMaker))
+	succeed(p.t, p.passes.Claims.Claim(p.link(contract, id).Secret, to, anyMaker))
 	p.await("the factory", func() bool {
 		payment, _ := p.db.Bucket("sponsor").Get(fmt.Append(nil, "payment/passkeys/", paidChain))
 		return bytes.Contains(payment, []byte("mined_at"))
@@ -56,7 +56,7 @@ func TestMoveLeavesExactlyOnePassWhereverTheOriginDies(t *testing.T) {
 	w.dieAtEachStep(steps, 2, func(p *process, round int) {
 		id, to := strconv.Itoa(round), model.Wallet{2, byte(round)}
 		if o := p.link(contract, id); round > rounds {
-			succeed(t, p.passes.Move(o.Secret, signedMove(key, claimPage, o.MoveNonce, to)))
+			succeed(t, p.passes.Claims.Move(o.Secret, signedMove(key, claimPage, o.MoveNonce, to)))
 		}
 		o := p.awaitOrder(contract, id, passes.OrderClaimed)
 		if rounds = round; p.dead() {
@@ -77,7 +77,7 @@ func TestCancellationFollowsAnInterruptedMove(t *testing.T) {
 		o := p.claimWithPasskey(contract, id, key)
 		p.stop()
 		p = w.start(step)
-		succeed(t, p.passes.Move(o.Secret, signedMove(key, claimPage, o.MoveNonce, to)))
+		succeed(t, p.passes.Claims.Move(o.Secret, signedMove(key, claimPage, o.MoveNonce, to)))
 		p.awaitOrder(contract, id, passes.OrderClaimed)
 		p.stop()
 		p = w.start(immortal)
@@ -107,7 +107,7 @@ func TestOnlyAFreshAssertionAtTheOriginMovesAPass(t *testing.T) {
 		"an hour ago":               signedMove(key, claimPage, fmt.Sprint(old, "@", time.Now().Unix()-3600), thief),
 		"for another wallet":        diverted,
 	} {
-		if err := p.passes.Move(o.Secret, m); fault.KindOf(err) != fault.Forbidden {
+		if err := p.passes.Claims.Move(o.Secret, m); fault.KindOf(err) != fault.Forbidden {
 			t.Errorf("signed %s: %v", name, err)
 		}
 	}
@@ -120,19 +120,19 @@ func TestLostPasskeyIsReplacedByANewLink(t *testing.T) {
 	p := w.start(immortal)
 	first := p.claimWithPasskey(contract, "1", lost)
 	was := p.state(contract, first.Token)
-	_, err := p.passes.Replace(contract, account.Maker{}, "1")
+	_, err := p.passes.Orders.Replace(contract, account.Maker{}, "1")
 	succeed(t, err)
-	if p.passes.Move(first.Secret, signedMove(lost, claimPage, first.MoveNonce, model.Wallet{6})) == nil {
+	if p.passes.Claims.Move(first.Secret, signedMove(lost, claimPage, first.MoveNonce, model.Wallet{6})) == nil {
 		t.Error("the finder of the passkey moved the pass with the old link")
 	}
 	o := p.claimWithPasskey(contract, "1", fresh)
 	if got := p.state(contract, first.Token); got.Owner != fresh.Account() || !got.Expires.Equal(was.Expires) {
 		t.Errorf("%+v, was %+v", got, was)
 	}
-	if err := p.passes.Claim(o.Secret, passes.Recipient{Wallet: model.Wallet{6}}, anyMaker); err == nil {
+	if err := p.passes.Claims.Claim(o.Secret, passes.Recipient{Wallet: model.Wallet{6}}, anyMaker); err == nil {
 		t.Error("the new link worked twice")
 	}
-	succeed(t, p.passes.Move(o.Secret, signedMove(fresh, claimPage, o.MoveNonce, model.Wallet{2})))
+	succeed(t, p.passes.Claims.Move(o.Secret, signedMove(fresh, claimPage, o.MoveNonce, model.Wallet{2})))
 }
 
 // If this fails after a new compiler or library, the factory has another address: viewers would lose their accounts.

@@ -22,14 +22,14 @@ func anyMaker(account.Maker) bool { return true }
 func (p *process) collection(n passes.NewCollection) model.Address {
 	p.t.Helper()
 	n.Name = cmp.Or(n.Name, "Crew")
-	made, err := p.passes.Create(n)
+	made, err := p.passes.Collections.Create(n)
 	succeed(p.t, err)
 	p.await("the deployment", func() bool { return p.get(made.Contract).State == passes.Done })
 	return made.Contract
 }
 
 func (p *process) get(contract model.Address) passes.Collection {
-	c, err := p.passes.Get(contract)
+	c, err := p.passes.Collections.Get(contract)
 	succeed(p.t, err)
 	return c
 }
@@ -44,7 +44,7 @@ func (p *process) unlessDead(err error) {
 
 func (p *process) link(contract model.Address, id string) passes.Order {
 	p.t.Helper()
-	made, err := p.passes.Links(contract, account.Maker{}, passes.NewOrder{ID: id})
+	made, err := p.passes.Orders.Links(contract, account.Maker{}, passes.NewOrder{ID: id})
 	if p.unlessDead(err); err != nil {
 		return passes.Order{}
 	}
@@ -63,7 +63,7 @@ func (p *process) awaitOrder(contract model.Address, id string, want passes.Orde
 // claim returns when an order is claimed, or the process is dead.
 func (p *process) claim(contract model.Address, id string, to model.Wallet) passes.Order {
 	p.t.Helper()
-	err := p.passes.Claim(p.link(contract, id).Secret, passes.Recipient{Wallet: to}, anyMaker)
+	err := p.passes.Claims.Claim(p.link(contract, id).Secret, passes.Recipient{Wallet: to}, anyMaker)
 	p.unlessDead(err)
 	return p.awaitOrder(contract, id, passes.OrderClaimed)
 }
@@ -73,7 +73,7 @@ func (p *process) cancel(contract model.Address, id string) {
 	p.t.Helper()
 	ctx, stop := context.WithCancel(p.t.Context())
 	stop()
-	_, err := p.passes.Cancel(ctx, contract, id)
+	_, err := p.passes.Orders.Cancel(ctx, contract, id)
 	p.unlessDead(err)
 }
 
@@ -175,12 +175,12 @@ func TestRenewalCountsOnceWhereverTheOriginDies(t *testing.T) {
 	p.stop()
 	w.dieAtEachStep(6, 1, func(p *process, round int) {
 		if round > rounds {
-			_, err := p.passes.Renew(t.Context(), contract, number, 0)
+			_, err := p.passes.Holders.Renew(t.Context(), contract, number, 0)
 			succeed(t, err)
 		}
 		rounds = round
 		p.await("the renewal", func() bool {
-			all, _ := p.passes.Holders(contract, nil)
+			all, _ := p.passes.Holders.Of(contract, nil)
 			return p.dead() || all[0].State == passes.Held
 		})
 	})
@@ -199,7 +199,7 @@ func TestOneOfManyWhoOpenALinkTogetherGetsThePass(t *testing.T) {
 	results := make([]error, 16)
 	for i := range results {
 		to := passes.Recipient{Wallet: model.Wallet{1, byte(i)}}
-		people.Go(func() { results[i] = p.passes.Claim(secret, to, anyMaker) })
+		people.Go(func() { results[i] = p.passes.Claims.Claim(secret, to, anyMaker) })
 	}
 	people.Wait()
 	p.awaitOrder(contract, "1", passes.OrderClaimed)
@@ -236,7 +236,7 @@ func TestCancellationSparesAPassThatHasGoneToSomebodyElse(t *testing.T) {
 		}
 		w.paidFor(before, transactions)
 		number, _ := strconv.ParseInt(token, 10, 64)
-		succeed(t, p.passes.TakeBack(t.Context(), contract, number, buyer)) // the creator may still decide so
+		succeed(t, p.passes.Holders.TakeBack(t.Context(), contract, number, buyer)) // the creator may still decide so
 		if p.awaitOrder(contract, id, passes.OrderCancelled); w.passesOf(contract, buyer) != 0 {
 			t.Errorf("%s: the creator could not take it back", id)
 		}

@@ -25,7 +25,7 @@ func TestProfileReachesTheChainOnceWhereverTheOriginDies(t *testing.T) {
 	w.dieAtEachStep(5, 1, func(p *process, round int) {
 		wanted := passes.Profile{Description: fmt.Sprint("Round ", round), Owner: model.Address{7}, RoyaltyBps: round}
 		if p.get(contract).Profile.Profile != wanted {
-			_, err := p.passes.SetProfile(contract, wanted)
+			_, err := p.passes.Collections.SetProfile(contract, wanted)
 			p.unlessDead(err)
 		}
 		if p.awaitProfile(contract); p.dead() {
@@ -57,7 +57,7 @@ func TestCollectionsShareOneImplementationAndLinkToTheOrigin(t *testing.T) {
 	before, p := w.books(), w.start(immortal)
 	var all []model.Address
 	for i := range 3 {
-		c, err := p.passes.Create(passes.NewCollection{Name: fmt.Sprintf(`The "%d"`, i)})
+		c, err := p.passes.Collections.Create(passes.NewCollection{Name: fmt.Sprintf(`The "%d"`, i)})
 		succeed(t, err)
 		all = append(all, c.Contract)
 	}
@@ -65,14 +65,14 @@ func TestCollectionsShareOneImplementationAndLinkToTheOrigin(t *testing.T) {
 		p.await("the collection", func() bool { return p.get(contract).State == passes.Done })
 		got, err := p.direct().Profile(t.Context(), contract)
 		succeed(t, err)
-		ref, err := p.passes.ByPage(strings.TrimPrefix(got.Link, publicURL+passes.PagePath))
+		ref, err := p.passes.Collections.ByPage(strings.TrimPrefix(got.Link, publicURL+passes.PagePath))
 		if err != nil || ref.Contract != contract || got.Image != got.Link+"/picture" {
 			t.Errorf("%+v leads to %v, %v", got, ref, err)
 		}
 	}
 	w.paidFor(before, 1+3)
 
-	succeed(t, p.passes.PictureChanged(all[0]))
+	succeed(t, p.passes.Collections.PictureChanged(all[0]))
 	p.awaitProfile(all[0])
 	if got, err := p.direct().Profile(t.Context(), all[0]); err != nil || got.Image != got.Link+"/picture?v=1" {
 		t.Errorf("after a new picture: %+v, %v", got, err)
@@ -88,7 +88,7 @@ func TestCollectionThatRelease04LeftWaitingIsDeployedAtItsAddress(t *testing.T) 
 	succeed(t, err)
 	succeed(t, w.db.Bucket("passes").Put(c.Contract[:], row))
 	p := w.start(immortal)
-	_, err = p.passes.Give(c.Contract, []model.Wallet{{1}}, 0)
+	_, err = p.passes.Holders.Give(c.Contract, []model.Wallet{{1}}, 0)
 	succeed(t, err)
 	p.await("the gift", func() bool { return w.passesOf(c.Contract, model.Wallet{1}) == 1 })
 	if p.get(c.Contract).Profile != nil {

@@ -19,7 +19,7 @@ func toPasskey(key passkeytest.Passkey) passes.Recipient {
 
 func (p *process) recoverable(name string) model.Address {
 	contract := p.collection(passes.NewCollection{Name: name})
-	_, err := p.passes.SetRecovery(contract, true)
+	_, err := p.passes.Collections.SetRecovery(contract, true)
 	succeed(p.t, err)
 	return contract
 }
@@ -27,7 +27,7 @@ func (p *process) recoverable(name string) model.Address {
 func (p *process) tokenFor(o passes.Order) string {
 	number, err := strconv.ParseInt(o.Token, 10, 64)
 	succeed(p.t, err)
-	return p.passes.RecoveryToken(passes.OrderRef{Contract: o.Contract, Number: number})
+	return p.passes.Buyers.RecoveryToken(passes.OrderRef{Contract: o.Contract, Number: number})
 }
 
 func (p *process) wantOwner(contract model.Address, id string, want model.Wallet) {
@@ -48,21 +48,21 @@ func TestRecoveryMovesOnlyWhatItMay(t *testing.T) {
 	p.claim(inWallet, buyer, wallet)
 
 	token, second, before := p.tokenFor(first), p.tokenFor(first), w.books()
-	if all, err := p.passes.Recoverable(token); err != nil || len(all) != 2 {
+	if all, err := p.passes.Buyers.Recoverable(token); err != nil || len(all) != 2 {
 		t.Fatalf("%+v, %v", all, err)
 	}
 	forged := []byte(token)
 	forged[len(forged)-1] = map[bool]byte{true: 'b', false: 'a'}[forged[len(forged)-1] == 'a']
-	if _, err := p.passes.Recover(string(forged), toPasskey(fresh)); fault.KindOf(err) != fault.NotFound {
+	if _, err := p.passes.Buyers.Recover(string(forged), toPasskey(fresh)); fault.KindOf(err) != fault.NotFound {
 		t.Errorf("a forged token: %v", err)
 	}
-	if _, err := p.passes.Recover(token, passes.Recipient{Wallet: wallet}); fault.KindOf(err) != fault.Invalid {
+	if _, err := p.passes.Buyers.Recover(token, passes.Recipient{Wallet: wallet}); fault.KindOf(err) != fault.Invalid {
 		t.Errorf("to a wallet: %v", err)
 	}
 	w.paidFor(before, 0)
 
 	for range 2 { // the first answer is lost
-		if all, err := p.passes.Recover(token, toPasskey(fresh)); err != nil || len(all) != 2 {
+		if all, err := p.passes.Buyers.Recover(token, toPasskey(fresh)); err != nil || len(all) != 2 {
 			t.Fatalf("%+v, %v", all, err)
 		}
 	}
@@ -74,7 +74,7 @@ func TestRecoveryMovesOnlyWhatItMay(t *testing.T) {
 	p.wantOwner(course, "uwe@yard.example", lost.Account())
 	p.wantOwner(inWallet, buyer, wallet)
 	for _, used := range []string{token, second} {
-		if _, err := p.passes.Recover(used, toPasskey(passkeytest.New())); fault.KindOf(err) != fault.NotFound {
+		if _, err := p.passes.Buyers.Recover(used, toPasskey(passkeytest.New())); fault.KindOf(err) != fault.NotFound {
 			t.Errorf("a token from before the recovery: %v", err)
 		}
 	}
@@ -85,22 +85,22 @@ func TestCreatorCanUndoATheftByRecovery(t *testing.T) {
 	p := w.start(immortal)
 	course := p.recoverable("Course")
 	o := p.claimWithPasskey(course, buyer, own)
-	_, err := p.passes.Recover(p.tokenFor(o), toPasskey(thief))
+	_, err := p.passes.Buyers.Recover(p.tokenFor(o), toPasskey(thief))
 	succeed(t, err)
 	o = p.awaitOrder(course, buyer, passes.OrderClaimed)
-	if err := p.passes.Move(o.Secret, signedMove(thief, claimPage, o.MoveNonce, model.Wallet{6})); fault.KindOf(err) != fault.Conflict {
+	if err := p.passes.Claims.Move(o.Secret, signedMove(thief, claimPage, o.MoveNonce, model.Wallet{6})); fault.KindOf(err) != fault.Conflict {
 		t.Errorf("the thief moves it to a wallet: %v", err)
 	}
-	replaced, err := p.passes.Replace(course, account.Maker{}, buyer)
+	replaced, err := p.passes.Orders.Replace(course, account.Maker{}, buyer)
 	succeed(t, err)
-	succeed(t, p.passes.Claim(replaced.Secret, toPasskey(own), anyMaker))
+	succeed(t, p.passes.Claims.Claim(replaced.Secret, toPasskey(own), anyMaker))
 	p.wantOwner(course, buyer, own.Account())
-	if all, err := p.passes.Recover(p.tokenFor(o), toPasskey(thief)); err == nil {
+	if all, err := p.passes.Buyers.Recover(p.tokenFor(o), toPasskey(thief)); err == nil {
 		t.Errorf("the thief, who still reads her email, recovers %+v", all)
 	}
-	_, err = p.passes.TrustMailbox(course, buyer, "ida@new.example")
+	_, err = p.passes.Buyers.TrustMailbox(course, buyer, "ida@new.example")
 	succeed(t, err)
-	if all := p.passes.PurchasesOf("ida@new.example"); len(all) != 1 || !all[0].Recoverable || len(p.passes.PurchasesOf(buyer)) != 0 {
+	if all := p.passes.Buyers.PurchasesOf("ida@new.example"); len(all) != 1 || !all[0].Recoverable || len(p.passes.Buyers.PurchasesOf(buyer)) != 0 {
 		t.Errorf("with a new address: %+v", all)
 	}
 }

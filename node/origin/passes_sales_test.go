@@ -18,9 +18,9 @@ import (
 // sell returns when a sale may mint, or the process is dead.
 func (p *process) sell(contract model.Address, n passes.NewSale) passes.Sale {
 	p.t.Helper()
-	made, _, err := p.passes.Sell(p.t.Context(), contract, n)
+	made, _, err := p.passes.Sales.Sell(p.t.Context(), contract, n)
 	p.unlessDead(err)
-	p.await("the sale", func() bool { return p.dead() || p.passes.Sales(contract)[0].State == passes.Done })
+	p.await("the sale", func() bool { return p.dead() || p.passes.Sales.Of(contract)[0].State == passes.Done })
 	return made
 }
 
@@ -69,31 +69,31 @@ func TestSalesGiftsAndLinksShareTheSupply(t *testing.T) {
 	made := p.sell(contract, freeSale(4))
 	succeed(t, p.buy(made.Contract, 2))
 	p.link(contract, "1")
-	_, err := p.passes.Give(contract, []model.Wallet{{1}}, 0)
+	_, err := p.passes.Holders.Give(contract, []model.Wallet{{1}}, 0)
 	succeed(t, err)
 	p.await("the gift", func() bool { return p.get(contract).Given == passes.Given{Done: 1} })
-	_, gift := p.passes.Give(contract, []model.Wallet{{2}}, 0)
-	_, link := p.passes.Links(contract, account.Maker{}, passes.NewOrder{ID: "2"})
-	_, _, another := p.passes.Sell(t.Context(), contract, freeSale(1))
-	_, renewal := p.passes.Renew(t.Context(), contract, 1, month) // would give a permanent pass an expiry
+	_, gift := p.passes.Holders.Give(contract, []model.Wallet{{2}}, 0)
+	_, link := p.passes.Orders.Links(contract, account.Maker{}, passes.NewOrder{ID: "2"})
+	_, _, another := p.passes.Sales.Sell(t.Context(), contract, freeSale(1))
+	_, renewal := p.passes.Holders.Renew(t.Context(), contract, 1, month) // would give a permanent pass an expiry
 	for i, err := range []error{gift, link, another, renewal} {
 		if fault.KindOf(err) != fault.Conflict {
 			t.Errorf("request %d: %v", i, err)
 		}
 	}
-	succeed(t, p.passes.EndSale(contract, made.Contract))
+	succeed(t, p.passes.Sales.EndSale(contract, made.Contract))
 	if awaitLeft(2); p.buy(made.Contract, 1) == nil {
 		t.Error("the sale goes on")
 	}
 	for _, number := range []int64{1, int64(made.FirstID)} {
-		succeed(t, p.passes.TakeBack(t.Context(), contract, number, model.Wallet{}))
+		succeed(t, p.passes.Holders.TakeBack(t.Context(), contract, number, model.Wallet{}))
 	}
 	p.cancel(contract, "1")
 	awaitLeft(5)
 	p.stop()
 	p = w.start(immortal)
 	awaitLeft(5)
-	if n, err := p.passes.Give(contract, []model.Wallet{{1}}, 0); n != 1 || err != nil {
+	if n, err := p.passes.Holders.Give(contract, []model.Wallet{{1}}, 0); n != 1 || err != nil {
 		t.Errorf("giving again after taking back: %d, %v", n, err)
 	}
 	p.await("the second gift", func() bool { return w.passesOf(contract, model.Wallet{1}) == 1 })
@@ -109,20 +109,20 @@ func TestSaleThatCannotWorkCostsNothing(t *testing.T) {
 		"/ends":      {Price: "0", Number: 1, PerWallet: 1, Ends: time.Now().Add(-time.Hour)},
 		"/number":    {Price: "0", Number: 10_001, PerWallet: 1},
 	} {
-		if _, _, err := p.passes.Sell(t.Context(), contract, passes.NewSale{Terms: terms}); fault.FieldOf(err) != field {
+		if _, _, err := p.passes.Sales.Sell(t.Context(), contract, passes.NewSale{Terms: terms}); fault.FieldOf(err) != field {
 			t.Errorf("%s: %v", field, err)
 		}
 	}
 	byWallet := freeSale(5)
 	byWallet.ByCreator = true
-	abandoned, _, err := p.passes.Sell(t.Context(), contract, byWallet)
+	abandoned, _, err := p.passes.Sales.Sell(t.Context(), contract, byWallet)
 	succeed(t, err)
-	succeed(t, p.passes.EndSale(contract, abandoned.Contract))
+	succeed(t, p.passes.Sales.EndSale(contract, abandoned.Contract))
 	p.await("its passes", func() bool { return p.get(contract).Left == 10_000 })
 	w.paidFor(before, 0)
 	_, err = p.direct().RevokeRole(t.Context(), contract, "admin", w.key.Address())
 	succeed(t, err)
-	if _, _, err := p.passes.Sell(t.Context(), contract, freeSale(1)); fault.KindOf(err) != fault.Conflict {
+	if _, _, err := p.passes.Sales.Sell(t.Context(), contract, freeSale(1)); fault.KindOf(err) != fault.Conflict {
 		t.Errorf("without the admin role: %v", err)
 	}
 }
@@ -139,8 +139,8 @@ func TestSaleFromTheCommandLineCountsAndBlocksNoGift(t *testing.T) {
 	succeed(t, errors.Join(err, p.buy(made.Contract, 3)))
 	seen, err := o.Sale(t.Context(), made.Contract, model.Wallet{})
 	succeed(t, err)
-	p.passes.Observe(seen)
-	_, err = p.passes.Give(contract, []model.Wallet{{2}}, 0)
+	p.passes.Sales.Observe(seen)
+	_, err = p.passes.Holders.Give(contract, []model.Wallet{{2}}, 0)
 	succeed(t, err)
 	p.await("the gift", func() bool { return p.get(contract).Given == passes.Given{Done: 1} })
 	if left := p.get(contract).Left; left != 0 || w.passesOf(contract, model.Wallet{2}) != 1 {

@@ -18,19 +18,19 @@ import (
 // failure. It returns when that is done or the process is dead.
 func (p *process) give(name string, to model.Wallet) model.Address {
 	p.t.Helper()
-	made, err := p.passes.Create(passes.NewCollection{Name: name, Key: name})
+	made, err := p.passes.Collections.Create(passes.NewCollection{Name: name, Key: name})
 	if err == nil {
 		p.await("the deployment", func() bool {
-			c, _, _ := p.passes.Gifts(made.Contract)
+			c, _, _ := p.passes.Holders.Gifts(made.Contract)
 			return p.dead() || c.State == passes.Done
 		})
-		_, err = p.passes.Give(made.Contract, []model.Wallet{to}, 0)
+		_, err = p.passes.Holders.Give(made.Contract, []model.Wallet{to}, 0)
 	}
 	if !p.dead() {
 		succeed(p.t, err)
 	}
 	p.await("the gift", func() bool {
-		c, gifts, _ := p.passes.Gifts(made.Contract)
+		c, gifts, _ := p.passes.Holders.Gifts(made.Contract)
 		if !p.dead() && c.Given.Failed > 0 {
 			p.t.Fatalf("%+v", gifts)
 		}
@@ -165,10 +165,10 @@ func TestReservationIsReturnedOnlyIfTheNodeClearlyRejects(t *testing.T) {
 	reject := func(func()) string { return `{"code":-32000,"message":"insufficient funds for gas * price + value"}` }
 	p.broadcast.Store(&reject)
 	before := w.books()
-	_, err := p.passes.Give(contract, []model.Wallet{{3}}, 0)
+	_, err := p.passes.Holders.Give(contract, []model.Wallet{{3}}, 0)
 	succeed(t, err)
 	w.await("the rejection", func() bool {
-		_, gifts, _ := p.passes.Gifts(contract)
+		_, gifts, _ := p.passes.Holders.Gifts(contract)
 		last := gifts[len(gifts)-1]
 		return last.State == passes.Waiting && strings.Contains(last.Detail, "top it up")
 	})
@@ -213,7 +213,7 @@ func TestRestoredDatabaseMintsNoPassAgain(t *testing.T) {
 	succeed(t, err)
 	before := w.books()
 	p.steps.Store(1)
-	_, err = p.passes.Give(contract, []model.Wallet{w.key.Address(), {3}}, 0)
+	_, err = p.passes.Holders.Give(contract, []model.Wallet{w.key.Address(), {3}}, 0)
 	succeed(t, err)
 	p.stop()
 	p = w.start(immortal)

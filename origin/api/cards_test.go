@@ -42,22 +42,11 @@ func (w *origin) cards(db *kv.DB, collections *passes.Service) *cards.Service {
 	w.t.Cleanup(server.Close)
 	secrets, err := crypt.NewSealer(bytes.Repeat([]byte{1}, 32), "stripe")
 	must(w.t, err)
-	s, err := cards.Open(cards.Config{DB: db, Passes: fundedPasses{collections}, Secrets: secrets, Key: []byte("key"), APIURL: server.URL,
+	s, err := cards.Open(cards.Config{DB: db, Passes: collections, Secrets: secrets, Key: []byte("key"), APIURL: server.URL,
 		PublicURL: "https://localhost", PollInterval: time.Hour, IsTestChain: func(id model.ChainID) bool { return id == 31337 },
 		Tell: w.events.Append, Log: zap.NewNop()})
 	must(w.t, err)
 	return s
-}
-
-// fundedPasses sells although nobody reads the operator's balance. Its collections expire.
-type fundedPasses struct{ *passes.Service }
-
-func (fundedPasses) Hold(model.Address, string, bool) error { return nil }
-
-func (p fundedPasses) Get(contract model.Address) (passes.Collection, error) {
-	c, err := p.Service.Get(contract)
-	c.Lasts = 3600
-	return c, err
 }
 
 func (w *origin) connect(key string) { w.want(200, nil, "PUT", "/v1/cards", `{"key":"`+key+`"}`) }

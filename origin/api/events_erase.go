@@ -126,7 +126,7 @@ func (s *Server) erase(ctx context.Context, w model.Wallet, e *erasure) error {
 // eraseName removes what a wallet's owner is called: its name, and the names and ids of its orders.
 func (s *Server) eraseName(w model.Wallet) error {
 	if s.Passes != nil {
-		if err := s.Passes.EraseWallet(w); err != nil {
+		if err := s.Passes.Buyers.EraseWallet(w); err != nil {
 			return err
 		}
 	}

@@ -21,7 +21,7 @@ func (w *origin) customers(db *kv.DB, cl cluster, collections *passes.Service, l
 	var err error
 	w.viewings, err = viewing.Open(db, w.events, w.catalog, nil)
 	must(w.t, err)
-	d, err := customers.New(customers.Config{Collections: collections, Index: cl, Names: labels, Viewings: w.viewings,
+	d, err := customers.New(customers.Config{Collections: customers.CollectionsOf(collections), Index: cl, Names: labels, Viewings: w.viewings,
 		Gated: func(context.Context) ([]model.TokenRef, bool) { return nil, false }, Title: w.catalog.Title, Log: zap.NewNop()})
 	must(w.t, err)
 	return d

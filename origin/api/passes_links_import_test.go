@@ -28,9 +28,11 @@ func (w *origin) importList(path, list string) (rows map[string][]string, notes 
 	return rows, fmt.Sprint(out.Notes)
 }
 
-func (w *origin) countOrders() (n int) {
+func (w *origin) countOrders() int { return w.countOrdersAt(crewLinks) }
+
+func (w *origin) countOrdersAt(links string) (n int) {
 	var list struct{ Counts map[string]int }
-	w.want(200, &list, "GET", crewLinks, "")
+	w.want(200, &list, "GET", links, "")
 	for _, count := range list.Counts {
 		n += count
 	}
@@ -118,7 +120,9 @@ func TestErasingCoversTheAddressesThatAListBrought(t *testing.T) {
 func TestDryRunMakesNoLinkAndSaysThatPassesDoNotExpire(t *testing.T) {
 	w := open(t, cluster{})
 	list := "Email,Paid until\nada@yard.example," + time.Now().AddDate(0, 1, 0).Format(time.DateOnly)
-	if rows, notes := w.importList(crewImport+"?dry_run=true", list); len(rows)+w.countOrders() != 0 || !strings.Contains(notes, "never expire") {
+	const permanent = clonedPath + "/claim_links"
+	rows, notes := w.importList(permanent+":import?dry_run=true", list)
+	if len(rows)+w.countOrdersAt(permanent) != 0 || !strings.Contains(notes, "never expire") {
 		t.Errorf("%q, %s", rows, notes)
 	}
 	w.want(400, nil, "POST", crewImport+"?renew=perhaps", list, "Content-Type", "text/csv")

@@ -21,7 +21,7 @@ import (
 func (w *origin) outbox(db *kv.DB, orders *passes.Service) *mail.Outbox {
 	server, err := relay.New(conf.Origin{Mail: conf.Mail{Server: "smtp://127.0.0.1:1", From: "passes@yard.example"}})
 	must(w.t, err)
-	o, err := mail.Open(mail.Config{DB: db, Relay: server, DailyLimit: 100, Orders: orders, Backs: func(account.Maker) bool { return true },
+	o, err := mail.Open(mail.Config{DB: db, Relay: server, DailyLimit: 100, Buyers: orders.Buyers, Backs: func(account.Maker) bool { return true },
 		Membership: func(passes.Order) *model.Membership { return nil },
 		Brand:      func() brand.Brand { return brand.Brand{} }, PublicURL: "https://yard.example", Log: zap.NewNop()})
 	must(w.t, err)

@@ -58,6 +58,7 @@ func (readOnlyChain) States(
 func (w *origin) passes(db *kv.DB, labels *passes.Labels) *passes.Service {
 	row := `{"contract":"` + crew + `","chain":1,"name":"Crew","state":"done","created_at":"2026-01-01T00:00:00Z"}`
 	must(w.t, db.Bucket("passes").Put(wallet[:], []byte(row)))
+	must(w.t, db.Bucket("pass_records").Put(append(wallet[:], 'c'), []byte(`{"lasts_seconds":3600}`)))
 	failed := model.Address{4, 5, 6}
 	row = `{"contract":"` + undeployed + `","chain":1,"name":"Guests","state":"failed","detail":"out of gas",
 		"created_at":"2026-01-01T00:00:00Z"}`

@@ -215,8 +215,8 @@ func (s *Server) eachClaimLink(_ context.Context, fn func(grant)) error {
 	if s.Passes == nil {
 		return nil
 	}
-	for _, c := range s.Passes.List() {
-		orders, err := s.Passes.Orders(c.Contract)
+	for _, c := range s.Passes.Collections.List() {
+		orders, err := s.Passes.Orders.Of(c.Contract)
 		if err != nil {
 			return err
 		}
@@ -242,7 +242,7 @@ func (s *Server) endClaimLinks(_ context.Context, all []grant) (first error) {
 		numbers[contract] = append(numbers[contract], number)
 	}
 	for contract, some := range numbers {
-		first = cmp.Or(first, s.Passes.EndLinks(contract, some))
+		first = cmp.Or(first, s.Passes.Orders.EndLinks(contract, some))
 	}
 	return first
 }

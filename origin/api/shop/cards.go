@@ -62,7 +62,7 @@ func (s *Handlers) disconnectCards(w http.ResponseWriter, r *http.Request) error
 	if err := s.Cards.Disconnect(r.Context(), r.URL.Query().Get("force") == "true"); err != nil {
 		return err
 	}
-	for _, c := range s.Passes.List() {
+	for _, c := range s.Passes.Collections.List() {
 		if _, err := s.offerByCard(r.Context(), c, false); err != nil {
 			return err
 		}

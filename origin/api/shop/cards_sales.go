@@ -24,7 +24,7 @@ func (s *Handlers) cardPassOf(w http.ResponseWriter, r *http.Request, in any) (p
 	if err = cmp.Or(err, s.needCards()); err != nil {
 		return passes.Collection{}, err
 	}
-	return s.Passes.Get(contract)
+	return s.Passes.Collections.Get(contract)
 }
 
 // listCardSales answers GET /v1/passes/{contract}/card_sales.

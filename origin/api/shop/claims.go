@@ -89,7 +89,7 @@ func (s *Handlers) claim(w http.ResponseWriter, r *http.Request) error {
 	if err = cmp.Or(err, bad); err != nil {
 		return err
 	}
-	if err := s.Passes.Claim(in.Secret, to, s.backsLink); err != nil {
+	if err := s.Passes.Claims.Claim(in.Secret, to, s.backsLink); err != nil {
 		return err
 	}
 	return s.sendClaim(w, r, in.linkRequest)
@@ -141,7 +141,7 @@ func (s *Handlers) moveClaim(w http.ResponseWriter, r *http.Request) error {
 	signature, _ := hex.DecodeString(strings.TrimPrefix(in.Signature, "0x")) // Move refuses a broken one
 	// Not the host of the request, which the caller chooses.
 	page := strings.TrimSuffix(strings.ToLower(s.PublicURL), ":443")
-	if err := s.Passes.Move(in.Secret, passes.Move{To: to, Nonce: in.Nonce, Signature: signature, Page: page}); err != nil {
+	if err := s.Passes.Claims.Move(in.Secret, passes.Move{To: to, Nonce: in.Nonce, Signature: signature, Page: page}); err != nil {
 		return err
 	}
 	return s.sendClaim(w, r, in.linkRequest)
@@ -150,7 +150,7 @@ func (s *Handlers) moveClaim(w http.ResponseWriter, r *http.Request) error {
 func (s *Handlers) sendClaim(w http.ResponseWriter, r *http.Request, in linkRequest) error {
 	ctx, cancel := context.WithTimeout(r.Context(), orderWait)
 	defer cancel()
-	c, o, err := s.Passes.Look(ctx, in.Secret)
+	c, o, err := s.Passes.Claims.Look(ctx, in.Secret)
 	if err != nil {
 		return err
 	}

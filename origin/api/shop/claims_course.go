@@ -40,7 +40,7 @@ type standingBody struct {
 
 // addCourse adds to a claimed link how long its pass is valid, and what it opens now.
 func (s *Handlers) addCourse(ctx context.Context, out *claimBody, c passes.Collection, in linkRequest) error {
-	standing := s.Passes.Standing(ctx, in.Secret)
+	standing := s.Passes.Claims.Standing(ctx, in.Secret)
 	if standing.Gone {
 		out.Gone = true
 		return nil

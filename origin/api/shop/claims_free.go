@@ -51,7 +51,7 @@ func (s *Handlers) readFreeOffer(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	offer, err := s.Passes.FreeOffer(ref)
+	offer, err := s.Passes.Claims.FreeOffer(ref)
 	if err != nil {
 		return err
 	}
@@ -94,7 +94,7 @@ func (s *Handlers) claimFree(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	secret, err := s.Passes.ClaimFree(r.Context(),
+	secret, err := s.Passes.Claims.ClaimFree(r.Context(),
 		passes.FreeClaim{Sale: ref, To: to.Passkey, Request: in.RequestID, Client: fairshare.Client(r.RemoteAddr).String()})
 	if err != nil {
 		return err

@@ -59,7 +59,7 @@ func (s *Handlers) readRecovery(w http.ResponseWriter, r *http.Request) error {
 	if err := cmp.Or(s.offersRecovery(), s.claimRequest(w, r, &in)); err != nil {
 		return err
 	}
-	all, err := s.Passes.Recoverable(in.Token)
+	all, err := s.Passes.Buyers.Recoverable(in.Token)
 	if err != nil {
 		return err
 	}

@@ -70,7 +70,7 @@ func (s *Handlers) makeClaimLink(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	made, err := s.Passes.Links(contract, account.CallerOf(r.Context()).Maker(), in.NewOrder)
+	made, err := s.Passes.Orders.Links(contract, account.CallerOf(r.Context()).Maker(), in.NewOrder)
 	if err != nil {
 		return err
 	}
@@ -86,7 +86,7 @@ func (s *Handlers) makeClaimLink(w http.ResponseWriter, r *http.Request) error {
 	notePass(r, contract, "token_id", made[0].Token)
 	out := s.linkOf(r, made[0])
 	if made[0].State == passes.OrderOpen {
-		out.Warning = s.Passes.LinksWarning(contract)
+		out.Warning = s.Passes.Payments.LinksWarning(contract)
 	}
 	return rest.Send(w, http.StatusOK, out)
 }
@@ -109,7 +109,7 @@ func (s *Handlers) cancelClaimLink(w http.ResponseWriter, r *http.Request) error
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), orderWait)
 	defer cancel()
-	o, err := s.Passes.Cancel(ctx, contract, in.ID)
+	o, err := s.Passes.Orders.Cancel(ctx, contract, in.ID)
 	if err != nil {
 		return err
 	}
@@ -127,7 +127,7 @@ func (s *Handlers) replaceClaimLink(w http.ResponseWriter, r *http.Request) erro
 	if err != nil {
 		return err
 	}
-	o, err := s.Passes.Replace(contract, account.CallerOf(r.Context()).Maker(), in.ID)
+	o, err := s.Passes.Orders.Replace(contract, account.CallerOf(r.Context()).Maker(), in.ID)
 	if err != nil {
 		return err
 	}
@@ -142,7 +142,7 @@ func (s *Handlers) eraseClaimLink(w http.ResponseWriter, r *http.Request) error 
 	}
 	contract, err := s.passRequest(w, r, &in)
 	if err == nil {
-		err = s.Passes.EraseOrder(contract, in.Token)
+		err = s.Passes.Buyers.EraseOrder(contract, in.Token)
 	}
 	if err == nil {
 		notePass(r, contract, "token_id", in.Token)
@@ -157,7 +157,7 @@ func (s *Handlers) listClaimLinks(w http.ResponseWriter, r *http.Request) error 
 	if err = cmp.Or(err, bad); err != nil {
 		return err
 	}
-	all, err := s.Passes.Orders(contract)
+	all, err := s.Passes.Orders.Of(contract)
 	if err != nil {
 		return err
 	}

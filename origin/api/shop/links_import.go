@@ -101,12 +101,12 @@ func (s *Handlers) importClaimLinks(w http.ResponseWriter, r *http.Request) erro
 	}
 	var made []passes.Order
 	if in.dryRun {
-		out.Warning = s.Passes.LinksWarning(contract, wanted...)
+		out.Warning = s.Passes.Payments.LinksWarning(contract, wanted...)
 	} else {
-		if made, err = s.Passes.Links(contract, account.CallerOf(r.Context()).Maker(), wanted...); err != nil {
+		if made, err = s.Passes.Orders.Links(contract, account.CallerOf(r.Context()).Maker(), wanted...); err != nil {
 			return err
 		}
-		out.Warning = s.Passes.LinksWarning(contract)
+		out.Warning = s.Passes.Payments.LinksWarning(contract)
 	}
 	detail := map[string]string{"contract": contract.String(), "links": strconv.Itoa(len(made))}
 	if in.renew {
@@ -136,12 +136,12 @@ func (s *Handlers) importClaimLinks(w http.ResponseWriter, r *http.Request) erro
 
 // matchOrders fills in out.Listed, and notes where the list and the collection disagree.
 func (s *Handlers) matchOrders(contract model.Address, out *importAnswer) ([]passes.Match, error) {
-	c, err := s.Passes.Get(contract)
+	c, err := s.Passes.Collections.Get(contract)
 	if err != nil {
 		return nil, err
 	}
 	paid := out.Orders.Orders
-	matches, err := s.Passes.Match(contract, paid)
+	matches, err := s.Passes.Orders.Match(contract, paid)
 	if err != nil {
 		return nil, err
 	}
@@ -167,7 +167,7 @@ func (s *Handlers) matchOrders(contract model.Address, out *importAnswer) ([]pas
 		}
 		out.Listed[i] = o
 	}
-	unpaid, err := s.Passes.Match(contract, out.Unpaid)
+	unpaid, err := s.Passes.Orders.Match(contract, out.Unpaid)
 	for i, m := range unpaid {
 		if m.Order != nil && !m.Order.IsCancelled() && !inUse[m.Order.Token] {
 			out.notice(out.Unpaid[i], "it has a link from before, which an import does not end: cancel the order to take its pass back")
@@ -214,7 +214,7 @@ func (s *Handlers) renewListed(
 		wanted = append(wanted, passes.Renewal{Number: number, PaidUntil: out.Listed[i].PaidUntil})
 		entries = append(entries, &out.Listed[i])
 	}
-	results, err := s.Passes.RenewList(ctx, contract, wanted, dryRun)
+	results, err := s.Passes.Holders.RenewList(ctx, contract, wanted, dryRun)
 	for i, result := range results {
 		entries[i].RenewedUntil = result.Until
 		if result.Reason == "" {

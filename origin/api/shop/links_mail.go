@@ -37,7 +37,7 @@ func canBeMailed(o passes.Order) bool { return !o.IsCancelled() && o.State != pa
 // mailLink sends the link of an order to an address, or to the one that it has.
 func (s *Handlers) mailLink(contract model.Address, id, address string, again bool) (passes.Order, error) {
 	const op = "origin/api/shop.mailLink"
-	o, err := s.Passes.TrustMailbox(contract, id, address)
+	o, err := s.Passes.Buyers.TrustMailbox(contract, id, address)
 	switch {
 	case err != nil:
 	case !canBeMailed(o):
@@ -129,7 +129,7 @@ func (s *Handlers) setRecovery(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	notePass(r, contract, "recovery", in.Recovery)
-	c, err := s.Passes.SetRecovery(contract, byMail)
+	c, err := s.Passes.Collections.SetRecovery(contract, byMail)
 	if err != nil {
 		return err
 	}

@@ -72,7 +72,7 @@ func (s *Handlers) passOf(r *http.Request) (model.TokenRef, *passes.Collection, 
 		return model.TokenRef{}, nil, err
 	}
 	if s.Passes != nil {
-		if c, err := s.Passes.Get(contract); err == nil {
+		if c, err := s.Passes.Collections.Get(contract); err == nil {
 			return model.TokenRef{Chain: c.Chain, Contract: contract}, &c, nil
 		}
 	}
@@ -112,8 +112,8 @@ func (s *Handlers) listPasses(w http.ResponseWriter, r *http.Request) error {
 	var all []collectionBody
 	chains := []model.ChainID{}
 	if s.Passes != nil {
-		chains = s.Passes.Chains()
-		for _, c := range s.Passes.List() {
+		chains = s.Passes.Collections.Chains()
+		for _, c := range s.Passes.Collections.List() {
 			all = append(all, s.collectionOf(c))
 		}
 	}
@@ -143,10 +143,10 @@ func (s *Handlers) createPasses(w http.ResponseWriter, r *http.Request) error {
 	if err = cmp.Or(err, bad); err != nil {
 		return err
 	}
-	c, err := s.Passes.Create(passes.NewCollection{Name: in.Name, Symbol: in.Symbol, Supply: in.Supply, Chain: in.Chain,
+	c, err := s.Passes.Collections.Create(passes.NewCollection{Name: in.Name, Symbol: in.Symbol, Supply: in.Supply, Chain: in.Chain,
 		Lasts: in.Lasts, Profile: profile, By: account.CallerOf(r.Context()).Actor(), Key: r.Header.Get("Idempotency-Key")})
 	if err == nil && byMail {
-		c, err = s.Passes.SetRecovery(c.Contract, true)
+		c, err = s.Passes.Collections.SetRecovery(c.Contract, true)
 	}
 	if err != nil {
 		return err
@@ -163,7 +163,7 @@ func (s *Handlers) retryPasses(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	rest.NoteDetail(r, map[string]string{"contract": contract.String()})
-	c, err := s.Passes.Retry(contract)
+	c, err := s.Passes.Collections.Retry(contract)
 	if err != nil {
 		return err
 	}
@@ -197,7 +197,7 @@ func (s *Handlers) givePasses(w http.ResponseWriter, r *http.Request) error {
 	})
 
 	rest.NoteDetail(r, map[string]string{"contract": contract.String()})
-	n, err := s.Passes.Give(contract, wallets, in.Lasts)
+	n, err := s.Passes.Holders.Give(contract, wallets, in.Lasts)
 	if err == nil {
 		err = s.Labels.SetNames(names)
 	}
@@ -216,7 +216,7 @@ func (s *Handlers) givenPasses(w http.ResponseWriter, r *http.Request) error {
 	if s.Passes == nil {
 		return fault.New("origin/api/shop.givenPasses", fault.NotFound, "this origin did not deploy a collection at %s", evm.Checksum(contract))
 	}
-	c, gifts, err := s.Passes.Gifts(contract)
+	c, gifts, err := s.Passes.Holders.Gifts(contract)
 	if err != nil {
 		return err
 	}

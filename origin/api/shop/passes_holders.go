@@ -31,7 +31,7 @@ func (s *Handlers) passHolders(w http.ResponseWriter, r *http.Request) error {
 		for _, h := range indexed {
 			all = append(all, passes.Holder{Token: h.Token, Wallet: h.Wallet, State: passes.Held})
 		}
-	} else if all, err = s.Passes.Holders(ref.Contract, indexed); err != nil {
+	} else if all, err = s.Passes.Holders.Of(ref.Contract, indexed); err != nil {
 		return err
 	}
 	if q := r.URL.Query().Get("q"); q != "" {
@@ -45,7 +45,7 @@ func (s *Handlers) passHolders(w http.ResponseWriter, r *http.Request) error {
 	byNumber := func(h passes.Holder) string { return string(rune(len(h.Token))) + h.Token }
 	page, next, err := rest.PageOf(all, size, token, byNumber)
 	if err == nil && own != nil {
-		err = s.Passes.Refresh(r.Context(), ref.Contract, page)
+		err = s.Passes.Holders.Refresh(r.Context(), ref.Contract, page)
 	}
 	if err = cmp.Or(err, s.addNames(page)); err != nil {
 		return err
@@ -107,9 +107,9 @@ func (s *Handlers) renewPass(w http.ResponseWriter, r *http.Request) error {
 	switch {
 	case err != nil || !expires.IsZero():
 	case in.Until.IsZero():
-		expires, err = s.Passes.Renew(r.Context(), contract, number, in.Lasts)
+		expires, err = s.Passes.Holders.Renew(r.Context(), contract, number, in.Lasts)
 	default:
-		expires, err = s.Passes.RenewUntil(r.Context(), contract, number, in.Until)
+		expires, err = s.Passes.Holders.RenewUntil(r.Context(), contract, number, in.Until)
 	}
 	if err != nil {
 		return err
@@ -121,10 +121,10 @@ func (s *Handlers) renewPass(w http.ResponseWriter, r *http.Request) error {
 // findRenewal returns the pass of an order. If its link is unused, a date extends the order instead, and expires is set.
 func (s *Handlers) findRenewal(contract model.Address, order string, until time.Time) (number int64, expires time.Time, err error) {
 	if !until.IsZero() {
-		number, expires, err = s.Passes.ExtendUnclaimed(contract, order, until)
+		number, expires, err = s.Passes.Orders.ExtendUnclaimed(contract, order, until)
 	}
 	if err == nil && expires.IsZero() {
-		number, err = s.Passes.PassOfOrder(contract, order)
+		number, err = s.Passes.Orders.PassOfOrder(contract, order)
 	}
 	return number, expires, err
 }
@@ -142,7 +142,7 @@ func (s *Handlers) takeBackPass(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	notePass(r, contract, "token_id", strconv.FormatInt(number, 10))
-	if err := s.Passes.TakeBack(r.Context(), contract, number, from); err != nil {
+	if err := s.Passes.Holders.TakeBack(r.Context(), contract, number, from); err != nil {
 		return err
 	}
 	s.reviewMembers()

@@ -37,7 +37,7 @@ func (s *Handlers) setPassProfile(w http.ResponseWriter, r *http.Request) error 
 		return err
 	}
 	notePass(r, contract, "owner", profile.Owner.String())
-	c, err := s.Passes.SetProfile(contract, profile)
+	c, err := s.Passes.Collections.SetProfile(contract, profile)
 	if err != nil {
 		return err
 	}
@@ -49,14 +49,14 @@ func (s *Handlers) setPassPicture(contract model.Address, jpeg []byte) error {
 	if err := s.Labels.SetPicture(contract, jpeg); err != nil || s.Passes == nil {
 		return err
 	}
-	return s.Passes.PictureChanged(contract)
+	return s.Passes.Collections.PictureChanged(contract)
 }
 
 func (s *Handlers) passOfPage(r *http.Request) (model.TokenRef, error) {
 	if s.Passes == nil {
 		return model.TokenRef{}, fault.New("origin/api/shop.passOfPage", fault.NotFound, "this origin has no such pass")
 	}
-	return s.Passes.ByPage(r.PathValue("page"))
+	return s.Passes.Collections.ByPage(r.PathValue("page"))
 }
 
 // passPage answers GET /pass/{page} with a redirect to the pass's first listed video. Anybody can follow the link, so

@@ -11,7 +11,7 @@ import (
 func (s *Handlers) getPayments(w http.ResponseWriter, _ *http.Request) error {
 	report := paystatus.Report{Chains: []paystatus.Status{}}
 	if s.Passes != nil {
-		report = s.Passes.Status()
+		report = s.Passes.Payments.Status()
 	}
 	return rest.Send(w, http.StatusOK, report)
 }

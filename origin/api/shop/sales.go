@@ -90,7 +90,7 @@ func (s *Handlers) readSales(ctx context.Context, refs []model.SaleRef) (map[mod
 func (s *Handlers) observe(sales []model.Sale) {
 	if s.Passes != nil {
 		for _, seen := range sales {
-			s.Passes.Observe(seen)
+			s.Passes.Sales.Observe(seen)
 		}
 	}
 }
@@ -105,7 +105,7 @@ func (s *Handlers) listPassSales(w http.ResponseWriter, r *http.Request) error {
 	var refs []model.SaleRef
 	known, offers := map[model.SaleRef]passSale{}, map[model.SaleRef]int{}
 	if own != nil {
-		for _, one := range s.Passes.Sales(pass.Contract) {
+		for _, one := range s.Passes.Sales.Of(pass.Contract) {
 			ref := model.SaleRef{Chain: pass.Chain, Contract: one.Contract}
 			refs, known[ref] = append(refs, ref), passSaleOf(one)
 		}
@@ -149,7 +149,7 @@ func (s *Handlers) sellPasses(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	c, err := s.Passes.Get(contract)
+	c, err := s.Passes.Collections.Get(contract)
 	if err != nil {
 		return err
 	}
@@ -157,7 +157,7 @@ func (s *Handlers) sellPasses(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	made, data, err := s.Passes.Sell(r.Context(), contract,
+	made, data, err := s.Passes.Sales.Sell(r.Context(), contract,
 		passes.NewSale{Terms: terms, ByCreator: in.ByWallet, Key: saleKey(r)})
 	if err != nil {
 		return err
@@ -185,8 +185,8 @@ func (s *Handlers) endPassSale(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	notePass(r, contract, "sale", at.String())
-	c, err := s.Passes.Get(contract)
-	if err = cmp.Or(err, s.Passes.EndSale(contract, at)); err != nil {
+	c, err := s.Passes.Collections.Get(contract)
+	if err = cmp.Or(err, s.Passes.Sales.EndSale(contract, at)); err != nil {
 		return err
 	}
 	ended := model.SaleRef{Chain: c.Chain, Contract: at}

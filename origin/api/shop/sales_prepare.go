@@ -94,14 +94,14 @@ func (s *Handlers) checkSeller(ctx context.Context, sale NewSale) error {
 		return nil
 	}
 	if sale.Price != "0" {
-		if err := s.Passes.CheckPayee(sale.Creator); err != nil {
+		if err := s.Passes.Sales.CheckPayee(sale.Creator); err != nil {
 			return err
 		}
 	}
-	if c, _ := s.Passes.Get(sale.Pass); c.Contract.IsZero() || c.Chain != sale.Chain {
+	if c, _ := s.Passes.Collections.Get(sale.Pass); c.Contract.IsZero() || c.Chain != sale.Chain {
 		return nil
 	}
-	if admin, err := s.Passes.IsAdmin(ctx, sale.Pass, sale.Creator); err != nil || admin {
+	if admin, err := s.Passes.Sales.IsAdmin(ctx, sale.Pass, sale.Creator); err != nil || admin {
 		return err
 	}
 	return fault.At("origin/api/shop.checkSeller", fault.Conflict, "/pass",

@@ -20,24 +20,6 @@ import (
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
-// Passes mints, renews and burns; *passes.Service implements it.
-type Passes interface {
-	List() []passes.Collection
-	Get(contract model.Address) (passes.Collection, error)
-	ForSale(contract model.Address) (passes.Collection, error)
-	Affordable(chain model.ChainID) int
-	Hold(contract model.Address, id string, renews bool) error
-	RestoreHold(contract model.Address, id string)
-	Release(contract model.Address, id string)
-	Fulfil(contract model.Address, paid passes.Paid) (passes.Order, error)
-	RenewUntil(ctx context.Context, contract model.Address, number int64, until time.Time) (time.Time, error)
-	Cancel(ctx context.Context, contract model.Address, id string) (passes.Order, error)
-	OrderWith(contract model.Address, id string) (passes.Order, bool)
-	OrdersIn(contract model.Address, w model.Wallet) []passes.Order
-	Standing(ctx context.Context, secret string) passes.Standing
-	Lost(ctx context.Context, contract model.Address, ids ...string) ([]string, error)
-}
-
 // Sealer encrypts Stripe's secrets; *crypt.Sealer implements it.
 type Sealer interface {
 	Seal(secret []byte, about string) []byte
@@ -47,7 +29,7 @@ type Sealer interface {
 // Config configures a Service. All fields but PublicURL and SendLink are required.
 type Config struct {
 	DB           *kv.DB
-	Passes       Passes
+	Passes       *passes.Service
 	Secrets      Sealer
 	Key          []byte // signs sessions and buyers' secrets; it must never change
 	APIURL       string // of Stripe
@@ -137,7 +119,7 @@ func (s *Service) load(key string, value []byte) (err error) {
 		err = json.Unmarshal(value, &o)
 		s.keep(o)
 		if o.State == Unpaid && o.PassOrder == o.ID {
-			s.cfg.Passes.RestoreHold(o.Contract, o.ID)
+			s.cfg.Passes.Checkouts.RestoreHold(o.Contract, o.ID)
 		}
 	case strings.HasPrefix(key, triggerRows):
 		s.triggers[strings.TrimPrefix(key, triggerRows)] = &trigger{since: time.Now()}
@@ -205,7 +187,7 @@ func (s *Service) abandon(session string) error {
 	delete(s.orders, o.ID)
 	delete(s.byRef, session)
 	delete(s.pending, o.ID)
-	s.cfg.Passes.Release(o.Contract, o.ID)
+	s.cfg.Passes.Checkouts.Release(o.Contract, o.ID)
 	return nil
 }
 

@@ -37,7 +37,7 @@ func (s *Service) Shop(saleID string) (Shop, error) {
 	if err != nil {
 		return Shop{}, err
 	}
-	c, err := s.cfg.Passes.Get(sale.Contract)
+	c, err := s.cfg.Passes.Collections.Get(sale.Contract)
 	if err != nil {
 		return Shop{}, err
 	}
@@ -54,7 +54,7 @@ func isSoldOut(err error) bool { return err != nil && fault.ProblemOf(err).Field
 // forSale fails unless somebody new could buy a pass of a collection now.
 func (s *Service) forSale(contract model.Address) (passes.Collection, error) {
 	a, notConnected := s.connected()
-	c, err := s.cfg.Passes.ForSale(contract)
+	c, err := s.cfg.Passes.Checkouts.ForSale(contract)
 	return c, cmp.Or(notConnected, err, s.checkMode(a.Live, c.Chain))
 }
 
@@ -88,13 +88,13 @@ func (s *Service) Checkout(ctx context.Context, n NewCheckout) (Checkout, error)
 	if isPaid, err := s.closeEarlier(ctx, a.api, n.Earlier, sale); err != nil || isPaid {
 		return Checkout{Secret: n.Earlier}, s.forBuyer(ctx, err)
 	}
-	c, err := s.cfg.Passes.Get(sale.Contract)
+	c, err := s.cfg.Passes.Collections.Get(sale.Contract)
 	if err = cmp.Or(err, s.checkMode(a.Live, c.Chain)); err != nil {
 		return Checkout{}, s.forBuyer(ctx, err)
 	}
 	t := signedOrder{Order: newID("card-"), Sale: sale.ID, Contract: sale.Contract, Price: sale.Price, Every: sale.Every,
 		Lasts: sale.Lasts, NoResale: sale.NoResale, To: n.To}
-	if err := s.admit(n.Client, t, min(c.Left, s.cfg.Passes.Affordable(c.Chain))); err != nil {
+	if err := s.admit(n.Client, t, min(c.Left, s.cfg.Passes.Checkouts.Affordable(c.Chain))); err != nil {
 		return Checkout{}, err
 	}
 	defer s.started(n.Client, t.Order)
@@ -102,7 +102,7 @@ func (s *Service) Checkout(ctx context.Context, n NewCheckout) (Checkout, error)
 		return Checkout{}, fault.Wrap(op, err)
 	}
 	comesBack := t.PassOrder != t.Order
-	switch err := s.cfg.Passes.Hold(t.Contract, t.Order, comesBack); {
+	switch err := s.cfg.Passes.Checkouts.Hold(t.Contract, t.Order, comesBack); {
 	case isSoldOut(err):
 		return Checkout{}, fault.At(op, fault.Conflict, "/supply", "the passes are sold out")
 	case err != nil:
@@ -110,7 +110,7 @@ func (s *Service) Checkout(ctx context.Context, n NewCheckout) (Checkout, error)
 	}
 	page, err := s.open(ctx, a, sale, t, s.sessionFor(sale, c.Name, t, n.Video))
 	if err != nil {
-		s.cfg.Passes.Release(t.Contract, t.Order)
+		s.cfg.Passes.Checkouts.Release(t.Contract, t.Order)
 		return Checkout{}, s.forBuyer(ctx, err)
 	}
 	return Checkout{URL: page, Secret: s.secretOf(t.Order)}, nil
@@ -205,7 +205,7 @@ func (s *Service) passOrderFor(ctx context.Context, t signedOrder, now time.Time
 		return "", fault.At(op, fault.Conflict, "/resale", "this pass is sold only to passkeys")
 	}
 	id := t.Order
-	for _, held := range s.cfg.Passes.OrdersIn(t.Contract, t.To.Wallet) {
+	for _, held := range s.cfg.Passes.Orders.In(t.Contract, t.To.Wallet) {
 		last, isMember := s.lastMembership(s.passOrderOf(held))
 		if !isMember {
 			if s.outlasts(ctx, held, t, now) {
@@ -213,7 +213,7 @@ func (s *Service) passOrderFor(ctx context.Context, t signedOrder, now time.Time
 			}
 			continue
 		}
-		lost, err := s.cfg.Passes.Lost(ctx, t.Contract, last.PassOrder)
+		lost, err := s.cfg.Passes.Holders.Lost(ctx, t.Contract, last.PassOrder)
 		switch {
 		case err != nil:
 			return "", errPaused
@@ -235,7 +235,7 @@ func (s *Service) outlasts(ctx context.Context, held passes.Order, t signedOrder
 	if isUpgrade || held.State == passes.OrderFailed {
 		return false
 	}
-	standing := s.cfg.Passes.Standing(ctx, held.Secret)
+	standing := s.cfg.Passes.Claims.Standing(ctx, held.Secret)
 	isOnItsWay := held.State == passes.OrderClaiming
 	return !standing.Gone && (held.Lasts == 0 || isOnItsWay || standing.EndsAt.Sub(now) > buyAgainWithin)
 }

@@ -126,7 +126,7 @@ type progress struct {
 
 // progressOf begins the renewal that an order needs, once its pass has arrived.
 func (s *Service) progressOf(ctx context.Context, o *order) progress {
-	pass, found := s.cfg.Passes.OrderWith(o.Contract, o.PassOrder)
+	pass, found := s.cfg.Passes.Orders.With(o.Contract, o.PassOrder)
 	sub := &o.Subscription
 	needsRenewal := sub.RenewedUntil.Before(sub.validUntil())
 	switch {
@@ -155,10 +155,10 @@ func (s *Service) progressOf(ctx context.Context, o *order) progress {
 func (s *Service) renew(ctx context.Context, o *order, pass passes.Order) progress {
 	until := o.Subscription.validUntil()
 	number, _ := strconv.ParseInt(pass.Token, 10, 64) // the origin wrote it
-	_, err := s.cfg.Passes.RenewUntil(ctx, o.Contract, number, until)
+	_, err := s.cfg.Passes.Holders.RenewUntil(ctx, o.Contract, number, until)
 	if err == nil {
 		o.Subscription.RenewedUntil = until
-		pass, _ = s.cfg.Passes.OrderWith(o.Contract, o.PassOrder)
+		pass, _ = s.cfg.Passes.Orders.With(o.Contract, o.PassOrder)
 		return progress{isDone: !pass.Renewing}
 	}
 	s.mu.Lock()

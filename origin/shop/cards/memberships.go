@@ -84,7 +84,7 @@ func (st *settlement) stopChargingIfLost(ctx context.Context) error {
 		return nil
 	}
 	if !o.isReversed() {
-		lost, err := st.cfg.Passes.Lost(ctx, o.Contract, o.PassOrder)
+		lost, err := st.cfg.Passes.Holders.Lost(ctx, o.Contract, o.PassOrder)
 		if len(lost) == 0 {
 			return err
 		}
@@ -111,7 +111,7 @@ func (s *Service) review(ctx context.Context) {
 		members[o.Contract][o.PassOrder] = append(members[o.Contract][o.PassOrder], aboutSession+o.Session)
 	}
 	for contract, sessions := range members {
-		lost, err := s.cfg.Passes.Lost(ctx, contract, slices.Collect(maps.Keys(sessions))...)
+		lost, err := s.cfg.Passes.Holders.Lost(ctx, contract, slices.Collect(maps.Keys(sessions))...)
 		var triggers []string
 		for _, id := range lost {
 			triggers = append(triggers, sessions[id]...)
@@ -159,7 +159,7 @@ func (s *Service) passOrderOf(pass passes.Order) string {
 
 // MembershipIn returns the membership that pays for a wallet's pass of a collection; nil if none does.
 func (s *Service) MembershipIn(contract model.Address, w model.Wallet) (out *model.Membership) {
-	for _, pass := range s.cfg.Passes.OrdersIn(contract, w) {
+	for _, pass := range s.cfg.Passes.Orders.In(contract, w) {
 		if m := s.Membership(pass); m != nil && (out == nil || m.PaidUntil.After(out.PaidUntil)) {
 			out = m
 		}

@@ -95,8 +95,8 @@ func (s *Service) edit(ctx context.Context, id string, change func(*order)) erro
 // tell adds an event about an order. Call it before the change is stored, so that no crash loses it. An order has one
 // event of each type for each invoice.
 func (s *Service) tell(ctx context.Context, what model.EventType, o order) error {
-	c, _ := s.cfg.Passes.Get(o.Contract) // a restored database may lack it
-	pass, _ := s.cfg.Passes.OrderWith(o.Contract, o.PassOrder)
+	c, _ := s.cfg.Passes.Collections.Get(o.Contract) // a restored database may lack it
+	pass, _ := s.cfg.Passes.Orders.With(o.Contract, o.PassOrder)
 	data := model.OrderData{PassData: model.PassData{Chain: c.Chain, Contract: o.Contract, Token: o.Token, Order: o.ID},
 		Amount: o.Amount.String(), PaidUntil: o.Subscription.PaidUntil, Test: o.Test}
 	if what == model.OrderUnfulfilled {

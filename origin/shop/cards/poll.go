@@ -83,7 +83,7 @@ func (s *Service) poll(ctx context.Context, a account) error {
 
 // catchUp has every order settled that may have changed since the first collection was made.
 func (s *Service) catchUp(ctx context.Context, api *stripe.Client) error {
-	collections := s.cfg.Passes.List()
+	collections := s.cfg.Passes.Collections.List()
 	if len(collections) == 0 {
 		return nil
 	}

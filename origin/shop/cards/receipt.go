@@ -30,7 +30,7 @@ func (s *Service) Receipt(ctx context.Context, secret string) (Receipt, error) {
 	}
 	out := Receipt{State: o.State}
 	// Until then, the link's page would say that a pass has ended, or has failed, and nothing about the payment.
-	if pass, found := s.cfg.Passes.OrderWith(o.Contract, o.PassOrder); found && o.State == Fulfilled && !pass.Replaced {
+	if pass, found := s.cfg.Passes.Orders.With(o.Contract, o.PassOrder); found && o.State == Fulfilled && !pass.Replaced {
 		out.Link = pass.Secret
 	}
 	return out, nil

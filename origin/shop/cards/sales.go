@@ -78,7 +78,7 @@ func (s *Service) Sell(ctx context.Context, contract model.Address, t Terms) (Sa
 	s.changing.Lock()
 	defer s.changing.Unlock()
 	a, notConnected := s.connected()
-	c, err := s.cfg.Passes.Get(contract)
+	c, err := s.cfg.Passes.Collections.Get(contract)
 	if err = cmp.Or(err, notConnected, s.checkMode(a.Live, c.Chain), t.check(c)); err != nil {
 		return Sale{}, fault.Wrap(op, err)
 	}

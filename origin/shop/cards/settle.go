@@ -92,8 +92,8 @@ func (st *settlement) run(ctx context.Context, payment string) error {
 	if err != nil {
 		return err
 	}
-	st.cfg.Passes.Release(o.Contract, o.ID)
-	pass, _ := st.cfg.Passes.OrderWith(o.Contract, o.PassOrder)
+	st.cfg.Passes.Checkouts.Release(o.Contract, o.ID)
+	pass, _ := st.cfg.Passes.Orders.With(o.Contract, o.PassOrder)
 	o.Token = pass.Token
 	for _, what := range st.news() {
 		if err := st.tell(ctx, what, *o); err != nil {
@@ -156,7 +156,7 @@ func (st *settlement) reverse(ctx context.Context, to State) error {
 	}
 	noWait, cancel := context.WithCancel(ctx)
 	cancel()
-	_, err := st.cfg.Passes.Cancel(noWait, o.Contract, o.PassOrder)
+	_, err := st.cfg.Passes.Orders.Cancel(noWait, o.Contract, o.PassOrder)
 	if fault.KindOf(err) == fault.NotFound { // a restored database may lack the collection
 		o.Detail = "its pass could not be taken back: " + fault.Public(err)
 		return nil
@@ -176,18 +176,18 @@ func (st *settlement) fulfil() error {
 	o.Subscription.RenewedUntil = time.Time{} // so that a renewal that has failed is asked for again
 	st.followSoon(o.ID)
 
-	pass, exists := st.cfg.Passes.OrderWith(o.Contract, o.PassOrder)
+	pass, exists := st.cfg.Passes.Orders.With(o.Contract, o.PassOrder)
 	if exists && pass.State != passes.OrderFailed {
 		return st.sendLink(pass)
 	}
-	c, err := st.cfg.Passes.Get(o.Contract)
+	c, err := st.cfg.Passes.Collections.Get(o.Contract)
 	if err == nil && t.Order == "" && !exists {
 		err = fault.New("origin/shop/cards", fault.Conflict, "the checkout's metadata was changed at Stripe, so its recipient is unknown")
 	}
 	if err = cmp.Or(err, st.checkMode(st.session.Live, c.Chain)); err == nil {
 		buyer := st.session.Customer
 		n := passes.NewOrder{ID: o.PassOrder, Name: buyer.Name, Email: buyer.Email, Lasts: t.Lasts, PaidUntil: o.Subscription.validUntil()}
-		pass, err = st.cfg.Passes.Fulfil(o.Contract, passes.Paid{NewOrder: n, To: t.To, NoResale: t.NoResale})
+		pass, err = st.cfg.Passes.Checkouts.Fulfil(o.Contract, passes.Paid{NewOrder: n, To: t.To, NoResale: t.NoResale})
 	}
 	switch kind := fault.KindOf(err); {
 	case err == nil:

@@ -46,20 +46,13 @@ type shop struct {
 
 var errDown = errors.New("down")
 
+// List gives the course a sale, although no gate names it.
 func (s *shop) List() []passes.Collection {
-	return []passes.Collection{{Contract: course, Name: "Course", State: passes.Done}, {Contract: club, Name: "Club", State: passes.Done}}
+	return []passes.Collection{{Contract: course, Name: "Course", State: passes.Done, HasSales: true}, {Contract: club, Name: "Club", State: passes.Done}}
 }
 
 func (s *shop) Promises(contract model.Address) []passes.Promise {
 	return slices.Clone(s.promises[contract])
-}
-
-// Sales gives the course one, although no gate names it.
-func (s *shop) Sales(contract model.Address) []passes.Sale {
-	if contract == course {
-		return []passes.Sale{{}}
-	}
-	return nil
 }
 
 func (s *shop) Read(_ context.Context, contract model.Address, _ uint64, ids []string) (out []model.PassState, _ error) {

@@ -19,12 +19,22 @@ const (
 	maxJoins = 2
 )
 
-// Collections are the passes that the origin has made; *passes.Service implements it.
+// Collections are the passes that the origin has made.
 type Collections interface {
 	List() []passes.Collection
 	Promises(contract model.Address) []passes.Promise
-	Sales(contract model.Address) []passes.Sale
 	Read(ctx context.Context, contract model.Address, block uint64, ids []string) ([]model.PassState, error)
+}
+
+// CollectionsOf returns nil for a nil Service.
+func CollectionsOf(s *passes.Service) Collections {
+	if s == nil {
+		return nil
+	}
+	return struct {
+		passes.Collections
+		passes.Holders
+	}{s.Collections, s.Holders}
 }
 
 // Viewings knows what wallets have played; *viewing.Store implements it.

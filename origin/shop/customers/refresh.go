@@ -34,7 +34,7 @@ func readChain(ctx context.Context, cfg Config, previous chainView) chainView {
 		ref := model.TokenRef{Chain: own.Chain, Contract: own.Contract}
 		r.next.contracts[ref] = tokens{}
 		if own.State == passes.Done {
-			r.next.contracts[ref] = r.readCollection(ctx, ref)
+			r.next.contracts[ref] = r.readCollection(ctx, ref, own.HasSales)
 		}
 	}
 	for _, ref := range r.next.gated {
@@ -46,11 +46,11 @@ func readChain(ctx context.Context, cfg Config, previous chainView) chainView {
 	return r.next
 }
 
-func (r *refresh) readCollection(ctx context.Context, ref model.TokenRef) (t tokens) {
+func (r *refresh) readCollection(ctx context.Context, ref model.TokenRef, hasSales bool) (t tokens) {
 	switch {
 	case slices.Contains(r.next.gated, ref):
 		t = r.readIndex(ctx, ref)
-	case len(r.cfg.Collections.Sales(ref.Contract)) == 0: // the origin knows all its token ids
+	case !hasSales: // the origin knows all its token ids
 	case r.ungated < maxUngated:
 		r.ungated++
 		t = r.readIndex(ctx, ref)

@@ -101,21 +101,12 @@ type dayCount struct {
 	Again int    `json:"again"` // of againKind
 }
 
-// Orders are the orders of the origin; *passes.Service implements it.
-type Orders interface {
-	Purchase(ref passes.OrderRef) (passes.Purchase, bool)
-	PurchasesOf(email string) []passes.Purchase
-	RecoveryToken(ref passes.OrderRef) string
-	Recoverable(token string) ([]passes.Purchase, error)
-	Recover(token string, to passes.Recipient) ([]passes.Purchase, error)
-}
-
 // Config configures an Outbox. All fields but Now are required.
 type Config struct {
 	DB         *kv.DB
 	Relay      *relay.Relay
 	DailyLimit int
-	Orders     Orders
+	Buyers     passes.Buyers
 	// Backs reports whether the maker of an unused link still backs it.
 	Backs func(account.Maker) bool
 	// Membership returns the one that pays for an order's pass, or nil.
@@ -144,7 +135,7 @@ type Outbox struct {
 // Open reads the outbox. The caller must run it.
 func Open(cfg Config) (*Outbox, error) {
 	const op = "origin/shop/mail.Open"
-	if cfg.DB == nil || cfg.Relay == nil || cfg.DailyLimit <= 0 || cfg.Orders == nil || cfg.Backs == nil || cfg.Brand == nil ||
+	if cfg.DB == nil || cfg.Relay == nil || cfg.DailyLimit <= 0 || cfg.Buyers == (passes.Buyers{}) || cfg.Backs == nil || cfg.Brand == nil ||
 		cfg.Membership == nil || cfg.PublicURL == "" || cfg.Log == nil {
 		return nil, fault.New(op, fault.Invalid, "a field of Config is missing")
 	}

@@ -72,7 +72,7 @@ func open(t *testing.T, dailyLimit int) *origin {
 	t.Cleanup(func() { o.box.Close(); _ = l.Close() })
 	server, err := relay.New(conf.Origin{Mail: conf.Mail{Server: "smtp://" + l.Addr().String(), From: "passes@yard.example"}})
 	must(t, err)
-	o.cfg = mail.Config{DB: db, Relay: server, DailyLimit: dailyLimit, Orders: o.orders, Backs: func(account.Maker) bool { return true },
+	o.cfg = mail.Config{DB: db, Relay: server, DailyLimit: dailyLimit, Buyers: o.orders.Buyers, Backs: func(account.Maker) bool { return true },
 		Membership: func(passes.Order) *model.Membership { return nil },
 		Brand:      func() brand.Brand { return brand.Brand{Name: "Yard"} }, PublicURL: "https://yard.example",
 		Now: func() time.Time { return o.now }, Log: zap.NewNop()}
@@ -87,7 +87,7 @@ func (o *origin) restart() {
 }
 
 func (o *origin) order(id, address string) passes.Order {
-	made, err := o.orders.Links(course, account.Maker{}, passes.NewOrder{ID: id, Email: address})
+	made, err := o.orders.Orders.Links(course, account.Maker{}, passes.NewOrder{ID: id, Email: address})
 	must(o.t, err)
 	return made[0]
 }
@@ -149,12 +149,12 @@ func TestChangedOrdersSendNothing(t *testing.T) {
 	o.mail(all...)
 	ended, cancel := context.WithCancel(t.Context())
 	cancel()
-	_, err := o.orders.Cancel(ended, course, "cancelled")
+	_, err := o.orders.Orders.Cancel(ended, course, "cancelled")
 	must(t, err)
-	_, err = o.orders.Replace(course, account.Maker{}, "replaced")
+	_, err = o.orders.Orders.Replace(course, account.Maker{}, "replaced")
 	must(t, err)
 	o.order("readdressed", "other@yard.example")
-	must(t, o.orders.EraseOrder(course, all[3].Token))
+	must(t, o.orders.Buyers.EraseOrder(course, all[3].Token))
 	for _, address := range []string{"cancelled@yard.example", "replaced@yard.example", "erased@yard.example", "nobody@yard.example"} {
 		must(t, o.AskForLinks(address, "network"))
 	}

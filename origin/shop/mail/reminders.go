@@ -21,7 +21,7 @@ const (
 	remindEvery, remindAgain = 6 * time.Hour, time.Minute
 )
 
-// Endings finds the passes that are about to expire; *passes.Service implements it.
+// Endings finds the passes that are about to expire; passes.Holders implements it.
 type Endings interface {
 	Endings(ctx context.Context, within, lastsAtLeast time.Duration) ([]passes.Ending, error)
 }
@@ -48,7 +48,7 @@ func (o *Outbox) RunReminders(ctx context.Context, of Endings) error {
 func (o *Outbox) Remind(ctx context.Context, of Endings) error {
 	endings, unread := of.Endings(ctx, remindWithin, shortestMembership)
 	endings = slices.DeleteFunc(endings, func(e passes.Ending) bool {
-		order, found := o.cfg.Orders.Purchase(e.Order)
+		order, found := o.cfg.Buyers.Purchase(e.Order)
 		return !found || o.needsNoReminder(order)
 	})
 	o.mu.Lock()

@@ -75,7 +75,7 @@ func (o *Outbox) takeRequests(ctx context.Context) error {
 }
 
 func (o *Outbox) queueLinks(address string) error {
-	all := o.cfg.Orders.PurchasesOf(address)
+	all := o.cfg.Buyers.PurchasesOf(address)
 	if len(o.usable(all)) == 0 {
 		return nil
 	}
@@ -94,11 +94,11 @@ func (o *Outbox) queueLinks(address string) error {
 	return o.store(e)
 }
 
-// Recover moves the passes of a token to a passkey, and tells their buyer. See passes.Service.Recover.
+// Recover moves the passes of a token to a passkey, and tells their buyer. See passes.Buyers.Recover.
 func (o *Outbox) Recover(token string, to passes.Recipient) ([]passes.Purchase, error) {
-	all, err := o.cfg.Orders.Recoverable(token)
+	all, err := o.cfg.Buyers.Recoverable(token)
 	if err != nil || len(all) == 0 {
-		return o.cfg.Orders.Recover(token, to) // a repetition, or a refusal
+		return o.cfg.Buyers.Recover(token, to) // a repetition, or a refusal
 	}
 	// The notice is stored first, so that no pass moves without one. It is skipped if none has moved.
 	notice := newEntry(noticeKind, refOf(all[0].Order), o.now())
@@ -111,7 +111,7 @@ func (o *Outbox) Recover(token string, to passes.Recipient) ([]passes.Purchase, 
 	if err := o.store(notice); err != nil {
 		return nil, err
 	}
-	moved, err := o.cfg.Orders.Recover(token, to)
+	moved, err := o.cfg.Buyers.Recover(token, to)
 	notice.NextAt = time.Time{}
 	o.keep(notice)
 	o.notify()

@@ -46,7 +46,7 @@ func (l *letter) linkOf(p passes.Purchase) string { return l.origin + "/claim#" 
 
 // compose writes a message from its order as it is now. If the message must not be sent, obsolete says why.
 func (o *Outbox) compose(e entry) (_ relay.Message, obsolete string) {
-	order, found := o.cfg.Orders.Purchase(e.Order)
+	order, found := o.cfg.Buyers.Purchase(e.Order)
 	if !found || order.Email == "" {
 		return relay.Message{}, "the order has no email address"
 	}
@@ -64,13 +64,13 @@ func (o *Outbox) compose(e entry) (_ relay.Message, obsolete string) {
 		}
 		l.writeLink(order)
 	case againKind:
-		all := o.usable(o.cfg.Orders.PurchasesOf(order.Email))
+		all := o.usable(o.cfg.Buyers.PurchasesOf(order.Email))
 		if len(all) == 0 {
 			return relay.Message{}, "no link works"
 		}
-		l.writeLinks(all, o.cfg.Orders.RecoveryToken(e.Order))
+		l.writeLinks(all, o.cfg.Buyers.RecoveryToken(e.Order))
 	case noticeKind:
-		moved := slices.DeleteFunc(o.cfg.Orders.PurchasesOf(order.Email), func(p passes.Purchase) bool { return p.RecoveredAt.Before(e.At) })
+		moved := slices.DeleteFunc(o.cfg.Buyers.PurchasesOf(order.Email), func(p passes.Purchase) bool { return p.RecoveredAt.Before(e.At) })
 		if len(moved) == 0 {
 			return relay.Message{}, "no pass was recovered"
 		}

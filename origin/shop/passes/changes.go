@@ -3,7 +3,6 @@ package passes
 import (
 	"context"
 	"slices"
-	"strconv"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
@@ -92,63 +91,14 @@ func (p pass) with(ch change) (*pass, error) {
 	return &p, nil
 }
 
-// TakeBack begins to burn a pass, as long as a wallet has it. The zero wallet stands for its present holder. A gift
-// that was not sent yet is not minted. Repeating the call changes nothing.
-func (s *Service) TakeBack(ctx context.Context, contract model.Address, number int64, from model.Wallet) error {
-	const op = "origin/shop/passes.TakeBack"
-	err := s.request(ctx, contract, number, func(_ *collection, p *pass, st model.PassState, _ time.Time) (*pass, error) {
-		switch {
-		case p.leaving() && (!p.TakenBack || st.Owner.IsZero()): // a sale may mint a burnt id again
-			return p, nil
-		case !from.IsZero() && !st.Owner.IsZero() && from != st.Owner:
-			return nil, fault.At(op, fault.Conflict, "/wallet", "pass %d has gone to another wallet", number)
-		case st.Owner == p.owner():
-			return p.with(change{Kind: takeBack})
-		}
-		return p.with(change{Kind: takeBack, From: st.Owner})
-	})
-	return fault.Wrap(op, err)
-}
-
-// request reads a pass on the chain, and commits the version of its record that decide returns.
-func (s *Service) request(ctx context.Context, contract model.Address, number int64,
-	decide func(c *collection, p *pass, st model.PassState, now time.Time) (*pass, error),
-) error {
-	c, err := s.deployed(contract)
-	if err != nil {
-		return err
-	}
-	states, at, err := s.readFrom(ctx, c, 0, strconv.FormatInt(number, 10))
-	if err != nil {
-		return err
-	}
-	st, now := states[0], nextBlockTime(at)
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	p := c.passes[number]
-	if p == nil {
-		if st.Owner.IsZero() {
-			return fault.New("origin/shop/passes", fault.NotFound, "the collection has no pass %d", number)
-		}
-		p = &pass{Gift: Gift{Wallet: st.Owner, Number: number, State: Done}, Foreign: true}
-	}
-	if p, err = decide(c, p, st, now); err != nil {
-		return err
-	}
-	defer s.notify()
-	return s.commit(c, p)
-}
-
 // nextBlockTime returns the earliest time of the block after this one.
 func nextBlockTime(at model.BlockRef) time.Time {
 	return later(at.Time, time.Now().UTC().Truncate(time.Second))
 }
 
 // readFrom is Payer.States, but fails if the provider has not reached a block.
-func (s *Service) readFrom(
-	ctx context.Context, c *collection, block uint64, ids ...string,
-) ([]model.PassState, model.BlockRef, error) {
-	states, at, err := s.cfg.Payers[c.Chain].States(ctx, c.Contract, ids...)
+func (c *collection) readFrom(ctx context.Context, block uint64, ids ...string) ([]model.PassState, model.BlockRef, error) {
+	states, at, err := c.payer.States(ctx, c.Contract, ids...)
 	if err == nil && at.Number < block {
 		err = fault.New("origin/shop/passes", fault.Unavailable, "the provider has not reached block %d", block)
 	}

@@ -11,8 +11,12 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/origin/account"
 )
+
+// Claims is what viewers can do with a claim link or a free sale.
+type Claims struct{ *registry }
 
 // link is what the secret of a claim link leads to.
 type link struct {
@@ -22,8 +26,8 @@ type link struct {
 
 // secret derives the secret of an order's link, so that it need not be stored. It has 160 bits, in letters and
 // digits, which mail programs do not cut off.
-func (s *Service) secret(c *collection, o *order) string {
-	h := s.derive(c, "link", o.Key.String(), o.Generation)
+func (c *collection) secret(o *order) string {
+	h := c.derive("link", o.Key.String(), o.Generation)
 	return strings.ToLower(base32.StdEncoding.EncodeToString(h[:20]))
 }
 
@@ -31,7 +35,7 @@ func (s *Service) secret(c *collection, o *order) string {
 func linkKey(secret string) model.Hash { return sha256.Sum256([]byte(secret)) }
 
 // linkOf needs s.mu.
-func (s *Service) linkOf(secret string) (link, error) {
+func (s Claims) linkOf(secret string) (link, error) {
 	l, ok := s.links[linkKey(secret)]
 	if !ok {
 		return l, fault.New("origin/shop/passes", fault.NotFound, "this link is incomplete, or was replaced")
@@ -41,7 +45,7 @@ func (s *Service) linkOf(secret string) (link, error) {
 
 // Look returns the order of a link, and changes nothing. If a transaction is under way for the order, Look waits
 // for it until ctx ends. The collection has no counts.
-func (s *Service) Look(ctx context.Context, secret string) (Collection, Order, error) {
+func (s Claims) Look(ctx context.Context, secret string) (Collection, Order, error) {
 	s.mu.Lock()
 	l, err := s.linkOf(secret)
 	if err != nil {
@@ -61,7 +65,7 @@ func (s *Service) Look(ctx context.Context, secret string) (Collection, Order, e
 }
 
 // liveLink finds a link whose order is not cancelled, for a request to put its pass into a wallet. Needs s.mu.
-func (s *Service) liveLink(secret string, to model.Wallet) (*collection, *order, error) {
+func (s Claims) liveLink(secret string, to model.Wallet) (*collection, *order, error) {
 	const op = "origin/shop/passes"
 	l, err := s.linkOf(secret)
 	if err != nil {
@@ -81,7 +85,7 @@ func (s *Service) liveLink(secret string, to model.Wallet) (*collection, *order,
 
 // Claim uses up a link, and begins to mint or move its pass. Only the same wallet can repeat the call, which
 // retries a failed minting. valid reports whether the maker of the link still backs it.
-func (s *Service) Claim(secret string, to Recipient, valid func(account.Maker) bool) error {
+func (s Claims) Claim(secret string, to Recipient, valid func(account.Maker) bool) error {
 	const op = "origin/shop/passes.Claim"
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -111,27 +115,36 @@ func (s *Service) Claim(secret string, to Recipient, valid func(account.Maker) b
 	return fault.Wrap(op, err)
 }
 
-// EndLinks revokes the unused links for some token ids. Their orders can get new links.
-func (s *Service) EndLinks(contract model.Address, numbers []int64) error {
-	const op = "origin/shop/passes.EndLinks"
+// minRound is about the least time from one round of batches to the next, at 25 provider calls a second.
+const minRound = 4 * time.Second
+
+// expectedWait returns about how long the pass of a link that is being claimed will take; 0 if nobody knows.
+func (s Claims) expectedWait(l link) time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	c, err := s.find(contract)
-	if err != nil {
-		return err
+	c, p := l.collection, l.collection.passes[l.order.Number]
+	switch detail := cmp.Or(c.Detail, p.last().Detail, p.Detail); {
+	case detail == untilTomorrow && s.cfg.Ledger.HasPending(c.Chain): // reservations may be all that is in the way
+	case detail == untilTomorrow:
+		return time.Until(time.Now().Truncate(24 * time.Hour).Add(24 * time.Hour))
+	case detail != "" || c.payer == nil:
+		return 0
 	}
-	var ended []record
-	for _, n := range numbers {
-		if was := c.reserved[n]; was != nil && (c.passes[n] == nil || was.Replacing) {
-			o := *was
-			o.Ended, o.Replacing = !o.Replacing, false
-			ended = append(ended, &o)
+	// A round of transactions waits for the next block, and on fast chains for the provider's budget.
+	round, rounds := max(c.payer.BlockTime(), minRound), 1
+	if p.free { // each takes two transactions
+		return time.Duration(2+2*s.freeWaiting[c.Chain]/freeLane.width()) * round
+	}
+	if !c.busy[p.Number] {
+		ahead, _ := slices.BinarySearchFunc(s.queues[c.Chain], p.AskedAt, time.Time.Compare)
+		perRound := claimsLane.batches() * s.batchSize(c.Chain)
+		if c.batches == batchesOff || compat.Held() {
+			perRound = crowd
 		}
+		rounds += 1 + ahead/perRound
 	}
-	for some := range slices.Chunk(ended, ordersPerWrite) {
-		if err := s.commit(c, some...); err != nil {
-			return fault.Wrap(op, err)
-		}
+	if !p.moving().IsZero() || (c.batches == batchesUntried && !c.busy[p.Number]) { // a burn, or the setup, comes first
+		rounds++
 	}
-	return nil
+	return time.Duration(rounds) * round
 }

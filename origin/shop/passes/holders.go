@@ -5,11 +5,15 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"strconv"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )
+
+// Holders gives, renews and takes back passes, and tells who has them.
+type Holders struct{ *registry }
 
 // Holder is a pass and who has it.
 type Holder struct {
@@ -29,9 +33,9 @@ type Holder struct {
 // Held is the state of a Holder whose pass is valid, and has nothing under way.
 const Held = "held"
 
-// Holders lists the passes that the origin knows of, with those of a watcher's index, in no order. Who has them
+// Of lists the passes that the origin knows of, with those of a watcher's index, in no order. Who has them
 // may be out of date until Refresh.
-func (s *Service) Holders(contract model.Address, indexed []model.Holding) ([]Holder, error) {
+func (s Holders) Of(contract model.Address, indexed []model.Holding) ([]Holder, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	c, err := s.find(contract)
@@ -79,7 +83,7 @@ func (p *pass) holder() Holder {
 }
 
 // Refresh reads from the chain who has some passes, and until when.
-func (s *Service) Refresh(ctx context.Context, contract model.Address, holders []Holder) error {
+func (s Holders) Refresh(ctx context.Context, contract model.Address, holders []Holder) error {
 	c, err := s.deployed(contract)
 	if err != nil || len(holders) == 0 {
 		return nil // there is nothing to read
@@ -88,7 +92,7 @@ func (s *Service) Refresh(ctx context.Context, contract model.Address, holders [
 	for i, h := range holders {
 		ids[i] = h.Token
 	}
-	states, at, err := s.readFrom(ctx, c, 0, ids...)
+	states, at, err := c.readFrom(ctx, 0, ids...)
 	if err != nil {
 		return fault.Wrap("origin/shop/passes.Refresh", err)
 	}
@@ -104,4 +108,51 @@ func (s *Service) Refresh(ctx context.Context, contract model.Address, holders [
 		}
 	}
 	return nil
+}
+
+// TakeBack begins to burn a pass, as long as a wallet has it. The zero wallet stands for its present holder. A gift
+// that was not sent yet is not minted. Repeating the call changes nothing.
+func (s Holders) TakeBack(ctx context.Context, contract model.Address, number int64, from model.Wallet) error {
+	const op = "origin/shop/passes.TakeBack"
+	err := s.request(ctx, contract, number, func(_ *collection, p *pass, st model.PassState, _ time.Time) (*pass, error) {
+		switch {
+		case p.leaving() && (!p.TakenBack || st.Owner.IsZero()): // a sale may mint a burnt id again
+			return p, nil
+		case !from.IsZero() && !st.Owner.IsZero() && from != st.Owner:
+			return nil, fault.At(op, fault.Conflict, "/wallet", "pass %d has gone to another wallet", number)
+		case st.Owner == p.owner():
+			return p.with(change{Kind: takeBack})
+		}
+		return p.with(change{Kind: takeBack, From: st.Owner})
+	})
+	return fault.Wrap(op, err)
+}
+
+// request reads a pass on the chain, and commits the version of its record that decide returns.
+func (s Holders) request(ctx context.Context, contract model.Address, number int64,
+	decide func(c *collection, p *pass, st model.PassState, now time.Time) (*pass, error),
+) error {
+	c, err := s.deployed(contract)
+	if err != nil {
+		return err
+	}
+	states, at, err := c.readFrom(ctx, 0, strconv.FormatInt(number, 10))
+	if err != nil {
+		return err
+	}
+	st, now := states[0], nextBlockTime(at)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	p := c.passes[number]
+	if p == nil {
+		if st.Owner.IsZero() {
+			return fault.New("origin/shop/passes", fault.NotFound, "the collection has no pass %d", number)
+		}
+		p = &pass{Gift: Gift{Wallet: st.Owner, Number: number, State: Done}, Foreign: true}
+	}
+	if p, err = decide(c, p, st, now); err != nil {
+		return err
+	}
+	defer s.notify()
+	return s.commit(c, p)
 }

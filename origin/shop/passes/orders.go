@@ -16,6 +16,9 @@ import (
 	"github.com/streamgate/streamgate/origin/account"
 )
 
+// Orders makes, finds and cancels orders and their claim links, for the team.
+type Orders struct{ *registry }
+
 // order is the right to one pass. It is claimed once its Number has a record.
 type order struct {
 	Key        model.Hash `json:"key"`                // derived from ID, which an erasure may remove
@@ -90,9 +93,9 @@ type Order struct {
 func (o Order) IsCancelled() bool { return o.Cancelled || o.State == OrderCancelled }
 
 // view describes an order. Needs s.mu.
-func (s *Service) view(c *collection, o *order) Order {
+func (c *collection) view(o *order) Order {
 	out := Order{ID: o.ID, Name: o.Name, Email: o.email(), Token: strconv.FormatInt(o.Number, 10), Lasts: o.lasts(),
-		CreatedAt: o.CreatedAt, Secret: s.secret(c, o), Maker: o.Maker, Free: !o.Sale.IsZero(), Contract: c.Contract, Withheld: o.Withheld,
+		CreatedAt: o.CreatedAt, Secret: c.secret(o), Maker: o.Maker, Free: !o.Sale.IsZero(), Contract: c.Contract, Withheld: o.Withheld,
 		NoResale: c.paid[o.Number].NoResale, Replaced: o.Generation > 1}
 	p := c.passes[o.Number]
 	if p == nil {
@@ -134,29 +137,29 @@ func (s *Service) view(c *collection, o *order) Order {
 }
 
 // orderFor returns a copy of the order with an id, or a new one. Needs s.mu.
-func (s *Service) orderFor(c *collection, id string, used map[int64]bool) (o order, known bool, err error) {
+func (c *collection) orderFor(id string, used map[int64]bool) (o order, known bool, err error) {
 	id = strings.TrimSpace(id)
 	if id == "" || utf8.RuneCountInString(id) > walletlist.MaxOrderID || strings.ContainsFunc(id, unicode.IsControl) {
 		return o, false, fault.At("origin/shop/passes", fault.Invalid, "/order_id",
 			"want the order's id, or the person's mail address: one line of up to %d characters", walletlist.MaxOrderID)
 	}
-	if was := s.orderWith(c, id); was != nil {
+	if was := c.orderWith(id); was != nil {
 		return *was, true, nil
 	}
-	return s.newOrder(c, id, 0, used), false, nil
+	return c.newOrder(id, 0, used), false, nil
 }
 
 // orderWith returns the order with an id, or nil. Needs s.mu.
-func (s *Service) orderWith(c *collection, id string) *order { return c.orders[s.orderKey(c, id)] }
+func (c *collection) orderWith(id string) *order { return c.orders[c.orderKey(id)] }
 
-func (s *Service) orderKey(c *collection, id string) model.Hash {
-	return s.derive(c, "order", walletlist.OrderKey(strings.TrimSpace(id)))
+func (c *collection) orderKey(id string) model.Hash {
+	return c.derive("order", walletlist.OrderKey(strings.TrimSpace(id)))
 }
 
 // newOrder returns an order that is not stored yet. generation is that of the id's last link. Needs s.mu.
-func (s *Service) newOrder(c *collection, id string, generation int, used map[int64]bool) order {
-	key := s.orderKey(c, id)
-	return order{Key: key, ID: strings.TrimSpace(id), Number: s.deriveNumber(c, key, used), Generation: generation,
+func (c *collection) newOrder(id string, generation int, used map[int64]bool) order {
+	key := c.orderKey(id)
+	return order{Key: key, ID: strings.TrimSpace(id), Number: c.deriveNumber(key, used), Generation: generation,
 		CreatedAt: time.Now().UTC()}
 }
 
@@ -170,7 +173,7 @@ func (o *order) lasts() int64 {
 
 // Cancel ends an order for good, even one that has no link yet, and begins to take its pass back. It waits for the
 // result until ctx ends.
-func (s *Service) Cancel(ctx context.Context, contract model.Address, id string) (Order, error) {
+func (s Orders) Cancel(ctx context.Context, contract model.Address, id string) (Order, error) {
 	l, err := s.cancel(contract, id)
 	if err != nil {
 		return Order{}, fault.Wrap("origin/shop/passes.Cancel", err)
@@ -178,14 +181,14 @@ func (s *Service) Cancel(ctx context.Context, contract model.Address, id string)
 	return s.await(ctx, l), nil
 }
 
-func (s *Service) cancel(contract model.Address, id string) (link, error) {
+func (s Orders) cancel(contract model.Address, id string) (link, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	c, err := s.find(contract)
 	if err != nil {
 		return link{}, err
 	}
-	o, known, err := s.orderFor(c, id, map[int64]bool{})
+	o, known, err := c.orderFor(id, map[int64]bool{})
 	if err == nil && !known {
 		err = c.roomForRecords(1)
 	}
@@ -206,10 +209,10 @@ func (s *Service) cancel(contract model.Address, id string) (link, error) {
 }
 
 // await returns an order once nothing is under way for it, or when ctx ends.
-func (s *Service) await(ctx context.Context, l link) Order {
+func (s *registry) await(ctx context.Context, l link) Order {
 	for {
 		s.mu.Lock()
-		out, stepped := s.view(l.collection, l.order), s.stepped
+		out, stepped := l.collection.view(l.order), s.stepped
 		s.mu.Unlock()
 		if out.State != OrderClaiming && out.State != OrderCancelling || ctx.Err() != nil {
 			return out
@@ -221,8 +224,8 @@ func (s *Service) await(ctx context.Context, l link) Order {
 	}
 }
 
-// Orders lists the orders of a collection, oldest first.
-func (s *Service) Orders(contract model.Address) ([]Order, error) {
+// Of lists the orders of a collection, oldest first.
+func (s Orders) Of(contract model.Address) ([]Order, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	c, err := s.find(contract)
@@ -231,8 +234,99 @@ func (s *Service) Orders(contract model.Address) ([]Order, error) {
 	}
 	out := make([]Order, 0, len(c.orders))
 	for _, o := range c.orders {
-		out = append(out, s.view(c, o))
+		out = append(out, c.view(o))
 	}
 	slices.SortFunc(out, func(a, b Order) int { return a.CreatedAt.Compare(b.CreatedAt) })
 	return out, nil
+}
+
+// With returns the order with an id, if there is one.
+func (s Orders) With(contract model.Address, id string) (_ Order, found bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c := s.collections[contract]
+	if c == nil {
+		return Order{}, false
+	}
+	o := c.orderWith(id)
+	if o == nil {
+		return Order{}, false
+	}
+	return c.view(o), true
+}
+
+// In returns the orders whose passes the origin has put into a wallet, or is about to, except cancelled ones.
+func (s Orders) In(contract model.Address, w model.Wallet) (out []Order) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c := s.collections[contract]
+	if c == nil {
+		return nil
+	}
+	for _, p := range c.passes {
+		if p.order != nil && cmp.Or(p.moving(), p.owner()) == w && !c.isCancelled(p.order) {
+			out = append(out, c.view(p.order))
+		}
+	}
+	return out
+}
+
+// ExtendUnclaimed moves the end of an order's paid period to a later time, if its link is unused, and returns its token id
+// and that end. It returns zeros for any other order.
+func (s Orders) ExtendUnclaimed(contract model.Address, id string, until time.Time) (number int64, end time.Time, err error) {
+	const op = "origin/shop/passes.ExtendUnclaimed"
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c, err := s.find(contract)
+	if err != nil {
+		return 0, end, err
+	}
+	was := s.orderNamed(c, id)
+	switch {
+	case was == nil || c.passes[was.Number] != nil:
+		return 0, end, nil
+	case was.Lasts == 0:
+		return 0, end, fault.At(op, fault.Conflict, "/order_id", "the order's pass does not expire, so it needs no renewal")
+	case time.Until(until) > maxLasts*time.Second:
+		return 0, end, errTooLate
+	}
+	// An order without a date lasts a whole period from its claim, which a renewal must not shorten.
+	end = cmp.Or(was.PaidUntil, time.Now().UTC().Truncate(time.Second).Add(time.Duration(was.Lasts)*time.Second))
+	if !until.After(end) {
+		return was.Number, end, nil
+	}
+	o := *was
+	o.PaidUntil = until.UTC().Truncate(time.Second)
+	o.Lasts = o.lasts()
+	return o.Number, o.PaidUntil, fault.Wrap(op, s.commit(c, &o))
+}
+
+// orderNamed is orderWith, but an email address that is no order's id stands for that buyer's order. Needs s.mu.
+func (s Orders) orderNamed(c *collection, id string) *order {
+	o := c.orderWith(id)
+	if theirs := s.ordersOf(c, id); o == nil && len(theirs) > 0 {
+		o = slices.MinFunc(theirs, c.compareOrders)
+	}
+	return o
+}
+
+// PassOfOrder returns the number of the pass that was claimed for an order, or by the buyer with an email address.
+func (s Orders) PassOfOrder(contract model.Address, id string) (int64, error) {
+	const op = "origin/shop/passes.PassOfOrder"
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c, err := s.find(contract)
+	if err != nil {
+		return 0, fault.Wrap(op, err)
+	}
+	o := s.orderNamed(c, id)
+	switch {
+	case o == nil:
+		return 0, fault.At(op, fault.NotFound, "/order_id", "no such order")
+	case c.isCancelled(o):
+		return 0, fault.At(op, fault.Conflict, "/order_id", "the order is cancelled: give it a new pass instead")
+	case c.passes[o.Number] == nil:
+		return 0, fault.At(op, fault.Conflict, "/order_id", "the order's link is unused, so there is no pass to renew")
+	}
+	return o.Number, nil
 }

@@ -22,7 +22,7 @@ type Match struct {
 }
 
 // Match returns a Match for each entry, and changes nothing. No two entries get the same order.
-func (s *Service) Match(contract model.Address, listed []walletlist.Order) ([]Match, error) {
+func (s Orders) Match(contract model.Address, listed []walletlist.Order) ([]Match, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	c, err := s.find(contract)
@@ -35,7 +35,7 @@ func (s *Service) Match(contract model.Address, listed []walletlist.Order) ([]Ma
 		if len(all) > 0 {
 			best := slices.MinFunc(all, func(a, b candidate) int { return c.compareOrders(a.order, b.order) })
 			taken[best.order] = true
-			out[i] = Match{ID: best.id, Order: new(s.view(c, best.order))}
+			out[i] = Match{ID: best.id, Order: new(c.view(best.order))}
 		}
 	}
 	// Addresses go first, so that a link stays with its person when several people share an order's number.
@@ -44,13 +44,13 @@ func (s *Service) Match(contract model.Address, listed []walletlist.Order) ([]Ma
 	}
 	for i, entry := range listed {
 		if out[i].Order == nil {
-			take(i, s.withIDsOf(c, entry))
+			take(i, c.withIDsOf(entry))
 		}
 	}
 	for i, entry := range listed {
 		if out[i].Order == nil {
 			out[i].ID = entry.ID
-			if taken[s.orderWith(c, entry.ID)] {
+			if taken[c.orderWith(entry.ID)] {
 				out[i].ID = cmp.Or(entry.Email, entry.ID)
 			}
 		}
@@ -65,12 +65,12 @@ type candidate struct {
 }
 
 // withIDsOf returns the orders with one of an entry's ids. Needs s.mu.
-func (s *Service) withIDsOf(c *collection, entry walletlist.Order) (out []candidate) {
-	if o := s.orderWith(c, entry.ID); o != nil { // if it has another address, the list corrects that
+func (c *collection) withIDsOf(entry walletlist.Order) (out []candidate) {
+	if o := c.orderWith(entry.ID); o != nil { // if it has another address, the list corrects that
 		out = append(out, candidate{entry.ID, o})
 	}
 	for _, id := range entry.OtherIDs {
-		o := s.orderWith(c, id)
+		o := c.orderWith(id)
 		if o != nil && (o.Email == "" || strings.EqualFold(o.Email, entry.Email)) {
 			out = append(out, candidate{id, o})
 		}
@@ -79,11 +79,11 @@ func (s *Service) withIDsOf(c *collection, entry walletlist.Order) (out []candid
 }
 
 // withAddressOf returns the orders of an entry that have its email address. Needs s.mu.
-func (s *Service) withAddressOf(c *collection, entry walletlist.Order) []candidate {
+func (s Orders) withAddressOf(c *collection, entry walletlist.Order) []candidate {
 	if entry.Email == "" {
 		return nil
 	}
-	own := s.withIDsOf(c, entry)
+	own := c.withIDsOf(entry)
 	// Release 0.4 kept the address of only some rows of a buyer, and the buyer may have claimed another.
 	if !slices.ContainsFunc(own, func(one candidate) bool { return strings.EqualFold(one.order.email(), entry.Email) }) {
 		own = nil
@@ -103,9 +103,9 @@ func (s *Service) withAddressOf(c *collection, entry walletlist.Order) []candida
 }
 
 // ordersOf returns a collection's orders with an email address. Needs s.mu.
-func (s *Service) ordersOf(c *collection, email string) (out []*order) {
+func (s Orders) ordersOf(c *collection, email string) (out []*order) {
 	for _, l := range s.buyers[buyerKey(email)] {
-		if l.collection == c && s.orderWith(c, l.order.ID) == l.order {
+		if l.collection == c && c.orderWith(l.order.ID) == l.order {
 			out = append(out, l.order)
 		}
 	}

@@ -18,25 +18,25 @@ func TestClaimsKeepToTheirShareOfTheDailyLimit(t *testing.T) {
 		c := &chain{owners: map[string]model.Wallet{}}
 		s, stop := run(t, c, &rows{all: map[string][]byte{}}, 100)
 		defer stop()
-		made, _ := s.Create(passes.NewCollection{Name: "Crew"})
+		made, _ := s.Collections.Create(passes.NewCollection{Name: "Crew"})
 		for _, w := range crowd(0, 30) {
-			links, err := s.Links(made.Contract, account.Maker{}, passes.NewOrder{ID: w.String()})
+			links, err := s.Orders.Links(made.Contract, account.Maker{}, passes.NewOrder{ID: w.String()})
 			if err == nil {
-				err = s.Claim(links[0].Secret, passes.Recipient{Wallet: w}, func(account.Maker) bool { return true })
+				err = s.Claims.Claim(links[0].Secret, passes.Recipient{Wallet: w}, func(account.Maker) bool { return true })
 			}
 			if err != nil {
 				t.Fatal(err)
 			}
 		}
 		time.Sleep(time.Hour)
-		_, _ = s.Give(made.Contract, crowd(30, 31), 0)
+		_, _ = s.Holders.Give(made.Contract, crowd(30, 31), 0)
 		time.Sleep(time.Hour)
 		// Claims cost 4 each, as long as 10 of their 75 are left. The gift does not wait behind them.
-		if got := s.List()[0].Given; got != (passes.Given{Done: 17 + 1, Waiting: 13}) {
+		if got := s.Collections.List()[0].Given; got != (passes.Given{Done: 17 + 1, Waiting: 13}) {
 			t.Errorf("on the first day: %+v", got)
 		}
 		time.Sleep(24 * time.Hour)
-		if got := s.List()[0].Given; got != (passes.Given{Done: 31}) {
+		if got := s.Collections.List()[0].Given; got != (passes.Given{Done: 31}) {
 			t.Errorf("on the second day: %+v", got)
 		}
 	})
@@ -49,15 +49,15 @@ func TestOnlyPermanentGiftsWorkDuringARollout(t *testing.T) {
 		db := &rows{all: map[string][]byte{}}
 		s, stop := run(t, &chain{owners: map[string]model.Wallet{}}, db, 100)
 		defer stop()
-		made, _ := s.Create(passes.NewCollection{Name: "Crew"})
-		_, permanent := s.Give(made.Contract, crowd(0, 1), 0)
-		_, expiring := s.Give(made.Contract, crowd(1, 2), 60)
-		_, link := s.Links(made.Contract, account.Maker{}, passes.NewOrder{ID: "1"})
+		made, _ := s.Collections.Create(passes.NewCollection{Name: "Crew"})
+		_, permanent := s.Holders.Give(made.Contract, crowd(0, 1), 0)
+		_, expiring := s.Holders.Give(made.Contract, crowd(1, 2), 60)
+		_, link := s.Orders.Links(made.Contract, account.Maker{}, passes.NewOrder{ID: "1"})
 		synctest.Wait()
 		if permanent != nil || fault.KindOf(expiring) != fault.Conflict || fault.KindOf(link) != fault.Conflict {
 			t.Errorf("permanent: %v; expiring: %v; link: %v", permanent, expiring, link)
 		}
-		if got := s.List()[0].Given; got != (passes.Given{Done: 1}) || len(db.records.all) != 0 {
+		if got := s.Collections.List()[0].Given; got != (passes.Given{Done: 1}) || len(db.records.all) != 0 {
 			t.Errorf("%+v, %d records", got, len(db.records.all))
 		}
 	})
@@ -67,16 +67,16 @@ func TestCollectionAboveTheDailyLimitSaysSoAndWaitsForAHigherOne(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c, db := &chain{}, &rows{all: map[string][]byte{}}
 		s, stop := run(t, c, db, 9)
-		_, _ = s.Create(passes.NewCollection{Name: "Crew"})
+		_, _ = s.Collections.Create(passes.NewCollection{Name: "Crew"})
 		synctest.Wait()
-		if got := s.List()[0]; got.State != passes.Waiting || got.Detail != sponsor.ErrBudgetTooSmall.Error() {
+		if got := s.Collections.List()[0]; got.State != passes.Waiting || got.Detail != sponsor.ErrBudgetTooSmall.Error() {
 			t.Errorf("%+v", got)
 		}
 		stop()
 		s, stop = run(t, c, db, 10)
 		defer stop()
 		synctest.Wait()
-		if got := s.List()[0]; got.State != passes.Done {
+		if got := s.Collections.List()[0]; got.State != passes.Done {
 			t.Errorf("%+v", got)
 		}
 	})

@@ -19,25 +19,25 @@ func TestPassesAreGivenOnceWithinTheBudget(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := &chain{owners: map[string]model.Wallet{}}
 		s, stop := run(t, c, db, 60) // the collection and 14 passes at 4, as long as 10 are left
-		made, err := s.Create(passes.NewCollection{Name: " Yard  Crew 2026", Supply: 30, By: "ann"})
+		made, err := s.Collections.Create(passes.NewCollection{Name: " Yard  Crew 2026", Supply: 30, By: "ann"})
 		if err != nil || made.Name != "Yard Crew 2026" || made.Symbol != "YC" || made.Contract.IsZero() {
 			t.Fatalf("%+v, %v", made, err)
 		}
-		if n, err := s.Give(made.Contract, append(crowd(0, 20), crowd(5, 10)...), 0); n != 20 || err != nil {
+		if n, err := s.Holders.Give(made.Contract, append(crowd(0, 20), crowd(5, 10)...), 0); n != 20 || err != nil {
 			t.Errorf("giving %d, %v", n, err)
 		}
-		if _, err := s.Give(made.Contract, crowd(20, 31), 0); fault.KindOf(err) != fault.Conflict {
+		if _, err := s.Holders.Give(made.Contract, crowd(20, 31), 0); fault.KindOf(err) != fault.Conflict {
 			t.Errorf("more than the supply: %v", err)
 		}
 		time.Sleep(10 * time.Minute)
-		if now := s.List()[0]; now.State != passes.Done || now.Given.Done >= 20 || now.Given.Done < 5 || now.Given.Failed != 0 {
+		if now := s.Collections.List()[0]; now.State != passes.Done || now.Given.Done >= 20 || now.Given.Done < 5 || now.Given.Failed != 0 {
 			t.Errorf("on the first day: %+v", now)
 		}
 		stop()
 		s, stop = run(t, c, db, 60)
 		defer func() { stop() }()
 		time.Sleep(48 * time.Hour)
-		now, gifts, err := s.Gifts(made.Contract)
+		now, gifts, err := s.Holders.Gifts(made.Contract)
 		if err != nil || now.Given.Done != 20 || c.deployed != 1 || len(c.owners) != 20 {
 			t.Fatalf("two days later: %+v, %d deployed, %v", now, c.deployed, err)
 		}
@@ -53,11 +53,11 @@ func TestTransactionsOfAnEarlierProcessCount(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c, db := &chain{owners: map[string]model.Wallet{}, late: true}, &rows{all: map[string][]byte{}}
 		s, stop := run(t, c, db, 1000)
-		made, err := s.Create(passes.NewCollection{Name: "Late"})
+		made, err := s.Collections.Create(passes.NewCollection{Name: "Late"})
 		if err != nil {
 			t.Fatal(err)
 		}
-		if n, err := s.Give(made.Contract, crowd(0, 1), 0); n != 1 || err != nil {
+		if n, err := s.Holders.Give(made.Contract, crowd(0, 1), 0); n != 1 || err != nil {
 			t.Errorf("giving %d, %v", n, err)
 		}
 		for range 2 { // the deployment, and the gift
@@ -69,7 +69,7 @@ func TestTransactionsOfAnEarlierProcessCount(t *testing.T) {
 		}
 		defer stop()
 		synctest.Wait()
-		if now := s.List()[0]; now.State != passes.Done || now.Given.Done != 1 || c.deployed != 1 || c.sent != 2 {
+		if now := s.Collections.List()[0]; now.State != passes.Done || now.Given.Done != 1 || c.deployed != 1 || c.sent != 2 {
 			t.Errorf("%+v, %d deployed", now, c.deployed)
 		}
 	})
@@ -80,16 +80,16 @@ func TestNewWorkDoesNotWaitForWhatIsPendingOrPaused(t *testing.T) {
 		c := &chain{owners: map[string]model.Wallet{}}
 		s, stop := run(t, c, &rows{all: map[string][]byte{}}, 1000)
 		defer stop()
-		made, _ := s.Create(passes.NewCollection{Name: "Crew"})
+		made, _ := s.Collections.Create(passes.NewCollection{Name: "Crew"})
 		synctest.Wait()
 		c.down = true
-		_, _ = s.Give(made.Contract, crowd(0, 40), 0)
+		_, _ = s.Holders.Give(made.Contract, crowd(0, 40), 0)
 		time.Sleep(time.Hour + time.Second)
 		c.mu.Lock()
 		c.down, c.late = false, true
 		c.mu.Unlock()
 		for i := 1; i <= 2; i++ {
-			_, _ = s.Give(made.Contract, crowd(40+i, 41+i), 0)
+			_, _ = s.Holders.Give(made.Contract, crowd(40+i, 41+i), 0)
 			if synctest.Wait(); c.sent != 1+i {
 				t.Errorf("%d transactions after new gift %d", c.sent, i)
 			}
@@ -100,16 +100,18 @@ func TestNewWorkDoesNotWaitForWhatIsPendingOrPaused(t *testing.T) {
 func TestFailedCollectionIsAnEventAndCanBeRetriedAtItsAddress(t *testing.T) {
 	wanted := passes.NewCollection{Name: "Never", By: "ann"}
 	for name, retry := range map[string]func(*passes.Service, model.Address) (passes.Collection, error){
-		"by its address":       (*passes.Service).Retry,
-		"by creating it again": func(s *passes.Service, _ model.Address) (passes.Collection, error) { return s.Create(wanted) },
+		"by its address": func(s *passes.Service, at model.Address) (passes.Collection, error) { return s.Collections.Retry(at) },
+		"by creating it again": func(s *passes.Service, _ model.Address) (passes.Collection, error) {
+			return s.Collections.Create(wanted)
+		},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			c := &chain{refuses: true}
 			s, stop := run(t, c, &rows{all: map[string][]byte{}}, 60)
 			defer stop()
-			made, _ := s.Create(wanted)
+			made, _ := s.Collections.Create(wanted)
 			time.Sleep(time.Hour)
-			if n, err := s.Give(made.Contract, crowd(0, 1), 0); n != 0 || fault.KindOf(err) != fault.Conflict || !strings.Contains(err.Error(), "no deployer") {
+			if n, err := s.Holders.Give(made.Contract, crowd(0, 1), 0); n != 0 || fault.KindOf(err) != fault.Conflict || !strings.Contains(err.Error(), "no deployer") {
 				t.Errorf("giving %d, %v", n, err)
 			}
 			want := fmt.Sprintf(`{"chain_id":5,"contract":%q,"step":"deploy","reason":"no deployer"}`, made.Contract)
@@ -119,7 +121,7 @@ func TestFailedCollectionIsAnEventAndCanBeRetriedAtItsAddress(t *testing.T) {
 			c.refuses = false
 			again, err := retry(s, made.Contract)
 			synctest.Wait()
-			if all := s.List(); err != nil || again.Contract != made.Contract || len(all) != 1 || all[0].State != passes.Done {
+			if all := s.Collections.List(); err != nil || again.Contract != made.Contract || len(all) != 1 || all[0].State != passes.Done {
 				t.Errorf("%s: %+v, %v", name, all, err)
 			}
 		})
@@ -130,11 +132,11 @@ func TestNamesOfPassesAreChecked(t *testing.T) {
 	s, stop := run(t, &chain{owners: map[string]model.Wallet{}, down: true}, &rows{all: map[string][]byte{}}, 60)
 	defer stop()
 	for field, n := range map[string]passes.NewCollection{"/name": {Name: " "}, "/symbol": {Name: "A", Symbol: "no way"}, "/supply": {Name: "A", Supply: 1 << 40}, "/chain": {Name: "A", Chain: 7}} {
-		if _, err := s.Create(n); fault.KindOf(err) != fault.Invalid || fault.FieldOf(err) != field {
+		if _, err := s.Collections.Create(n); fault.KindOf(err) != fault.Invalid || fault.FieldOf(err) != field {
 			t.Errorf("%+v: %v", n, err)
 		}
 	}
-	if _, err := s.Give(model.Address{9}, crowd(0, 1), 0); fault.KindOf(err) != fault.NotFound {
+	if _, err := s.Holders.Give(model.Address{9}, crowd(0, 1), 0); fault.KindOf(err) != fault.NotFound {
 		t.Errorf("another contract: %v", err)
 	}
 }
@@ -144,16 +146,16 @@ func TestGiftLooksWhoHasItsNumberBeforeItFails(t *testing.T) {
 		wallets, db := crowd(0, 2), &rows{all: map[string][]byte{}}
 		c := &chain{owners: map[string]model.Wallet{"1": wallets[0], "2": {9}}}
 		s, stop := run(t, c, db, 1000)
-		made, _ := s.Create(passes.NewCollection{Name: "Crew"})
-		_, _ = s.Give(made.Contract, wallets, 0)
+		made, _ := s.Collections.Create(passes.NewCollection{Name: "Crew"})
+		_, _ = s.Holders.Give(made.Contract, wallets, 0)
 		synctest.Wait()
-		if _, gifts, _ := s.Gifts(made.Contract); gifts[0].State != passes.Done || gifts[1].State != passes.Failed {
+		if _, gifts, _ := s.Holders.Gifts(made.Contract); gifts[0].State != passes.Done || gifts[1].State != passes.Failed {
 			t.Errorf("%+v", gifts)
 		}
 		stop()
 		s, stop = run(t, c, db, 1000)
 		defer stop()
-		if n, err := s.Give(made.Contract, wallets, 0); n != 0 || err != nil { // the second wallet got another number
+		if n, err := s.Holders.Give(made.Contract, wallets, 0); n != 0 || err != nil { // the second wallet got another number
 			t.Errorf("giving again: %d, %v", n, err)
 		}
 		synctest.Wait()
@@ -168,16 +170,16 @@ func TestFailedGiftIsRetriedUnderItsNumber(t *testing.T) {
 		c := &chain{owners: map[string]model.Wallet{}}
 		s, stop := run(t, c, &rows{all: map[string][]byte{}}, 1000)
 		defer stop()
-		made, _ := s.Create(passes.NewCollection{Name: "Crew", Supply: 1})
+		made, _ := s.Collections.Create(passes.NewCollection{Name: "Crew", Supply: 1})
 		for _, refuses := range []bool{true, false} {
 			synctest.Wait()
 			c.refuses = refuses
-			if n, err := s.Give(made.Contract, crowd(0, 1), 0); n != 1 || err != nil {
+			if n, err := s.Holders.Give(made.Contract, crowd(0, 1), 0); n != 1 || err != nil {
 				t.Errorf("giving %d, %v", n, err)
 			}
 		}
 		synctest.Wait()
-		if got := s.List()[0].Given; got != (passes.Given{Done: 1}) || len(c.owners) != 1 {
+		if got := s.Collections.List()[0].Given; got != (passes.Given{Done: 1}) || len(c.owners) != 1 {
 			t.Errorf("%+v, %v", got, c.owners)
 		}
 	})
@@ -194,8 +196,8 @@ func TestGiftThatAnOlderReleaseMarkedAsFailedIsFound(t *testing.T) {
 		s, stop := run(t, c, db, 1000)
 		defer stop()
 		synctest.Wait()
-		if n, _ := s.Give(contract, []model.Wallet{wallet}, 0); n != 0 || s.List()[0].Given != (passes.Given{Done: 1}) || c.sent != 0 {
-			t.Errorf("giving %d; %+v", n, s.List())
+		if n, _ := s.Holders.Give(contract, []model.Wallet{wallet}, 0); n != 0 || s.Collections.List()[0].Given != (passes.Given{Done: 1}) || c.sent != 0 {
+			t.Errorf("giving %d; %+v", n, s.Collections.List())
 		}
 	})
 }
@@ -206,7 +208,7 @@ func TestRetriedRequestDeploysOneCollection(t *testing.T) {
 		create := func(key string) model.Address { // each in a new process
 			s, stop := run(t, c, db, 1000)
 			defer stop()
-			made, err := s.Create(passes.NewCollection{Name: "Crew", By: "ann", Key: key})
+			made, err := s.Collections.Create(passes.NewCollection{Name: "Crew", By: "ann", Key: key})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -238,7 +240,7 @@ func TestWhatAnOlderReleaseGaveUpOnIsRetried(t *testing.T) {
 		s, stop := run(t, c, db, 1000)
 		defer stop()
 		synctest.Wait()
-		if got, _ := s.Get(contract); got.State != passes.Done || got.Given != (passes.Given{Done: 1}) || c.deployed != 1 {
+		if got, _ := s.Collections.Get(contract); got.State != passes.Done || got.Given != (passes.Given{Done: 1}) || c.deployed != 1 {
 			t.Errorf("%+v, %d deployed", got, c.deployed)
 		}
 	})

@@ -2,77 +2,77 @@ package passes
 
 import (
 	"cmp"
-	"slices"
+	"strings"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/storage/compat"
-	"github.com/streamgate/streamgate/origin/shop/sponsor"
+	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/internal/model/paystatus"
 )
 
-// minRound is about the least time from one round of batches to the next, at 25 provider calls a second.
-const minRound = 4 * time.Second
+// Payments reports on the operator's account, its budget and the waiting transactions. It asks no provider.
+type Payments struct{ *registry }
 
-// Payments is the state of the operator's payments on a chain. Its amounts must not be changed.
-type Payments struct {
-	Chain   model.ChainID
-	Account model.Address
-	model.Funds
-	sponsor.Budget
-	OpenLinks int // claim links that nobody has used
-	Waiting   int // unfinished steps
-	Burns     int // those of them that take a pass back
-	// The oldest of all steps, of the burns, and of those that a buyer is waiting for; zero if there is none.
-	Oldest, OldestBurn, OldestBuyer Wait
-}
-
-// Wait is an unfinished step.
-type Wait struct {
-	Since    time.Time
-	Step     string // deploy, sell, gift, claim, renew, move or take_back
-	Contract model.Address
-	Detail   string // why it waits; empty if nothing has gone wrong
-	free     bool   // nobody has paid for its pass
-}
-
-// Payments returns the state of the payments on each chain, in the order of Chains. It asks no provider.
-func (s *Service) Payments() []Payments {
-	out := make([]Payments, len(s.cfg.Chains))
-	for i, chain := range s.cfg.Chains {
-		payer := s.cfg.Payers[chain]
-		out[i] = Payments{Chain: chain, Account: payer.Account(), Funds: payer.Funds(), Budget: s.cfg.Ledger.Budget(chain)}
-	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	for i := range out {
-		for _, c := range s.collections {
-			if c.Chain == out[i].Chain && c.State != Failed { // the steps of a failed one wait for its creator
-				out[i].OpenLinks += c.openLinks()
-				c.eachWait(func(w Wait) {
-					w.Since, w.Contract = cmp.Or(w.Since, s.startedAt), c.Contract
-					out[i].add(w)
-				})
-			}
-		}
+// Status returns the state of the payments on each chain, with their warnings.
+func (s Payments) Status() (out paystatus.Report) {
+	for _, chain := range s.cfg.Chains {
+		status := s.onChain(chain)
+		status.Warnings = status.Check(time.Now())
+		out.Chains = append(out.Chains, status)
 	}
 	return out
 }
 
-func (p *Payments) add(w Wait) {
+func (s Payments) onChain(chain model.ChainID) paystatus.Status {
+	payer := s.cfg.Payers[chain]
+	budget := s.cfg.Ledger.Budget(chain)
+	out := paystatus.Status{Chain: chain, Account: evm.Checksum(payer.Account()), StartedAt: s.startedAt, Funds: paystatus.FundsOf(payer.Funds())}
+	out.DailyLimit.N = budget.DailyLimit
+	out.Spent.N = budget.Spent
+	out.ClaimsShare.N = budget.ClaimsShare
+	out.ClaimsLeft.N = budget.ClaimsLeft
+
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, c := range s.collections {
+		if c.Chain != chain || c.State == Failed { // the steps of a failed one wait for its creator
+			continue
+		}
+
+		out.OpenLinks += c.openLinks()
+		contract := evm.Checksum(c.Contract)
+		c.eachWait(func(w step) {
+			w.addTo(&out, paystatus.Wait{Since: cmp.Or(w.since, s.startedAt), Step: w.kind, Contract: contract, Detail: w.detail})
+		})
+	}
+	return out
+}
+
+// step is an unfinished step.
+type step struct {
+	since  time.Time // zero if it is not known
+	kind   string    // deploy, sell, gift, claim, renew, move or take_back
+	detail string    // why it waits; empty if nothing has gone wrong
+	free   bool      // nobody has paid for its pass
+}
+
+// addTo counts the step, which people see as w.
+func (s step) addTo(p *paystatus.Status, w paystatus.Wait) {
 	p.Waiting++
 	p.Oldest = older(p.Oldest, w)
-	isAwaited := w.Step == "claim" || w.Step == move || w.Step == renewal
+
+	isAwaited := s.kind == "claim" || s.kind == move || s.kind == renewal
 	switch {
-	case w.Step == takeBack:
+	case s.kind == takeBack:
 		p.Burns++
 		p.OldestBurn = older(p.OldestBurn, w)
-	case isAwaited && !w.free: // or strangers could raise an urgent alert
+	case isAwaited && !s.free: // or strangers could raise an urgent alert
 		p.OldestBuyer = older(p.OldestBuyer, w)
 	}
 }
 
 // older returns the step that has waited longer. Of a list of gifts, it prefers one that says why.
-func older(a, b Wait) Wait {
+func older(a, b paystatus.Wait) paystatus.Wait {
 	if a.Since.IsZero() || b.Since.Before(a.Since) || (b.Since.Equal(a.Since) && a.Detail == "") {
 		return b
 	}
@@ -88,14 +88,14 @@ func (c *collection) openLinks() (n int) {
 	return n
 }
 
-// eachWait reports the unfinished steps of a collection. Since is zero if it is not known.
-func (c *collection) eachWait(fn func(Wait)) {
+// eachWait reports the unfinished steps of a collection.
+func (c *collection) eachWait(fn func(step)) {
 	if c.State.open() {
-		fn(Wait{Since: c.CreatedAt, Step: "deploy", Detail: c.Detail})
+		fn(step{since: c.CreatedAt, kind: "deploy", detail: c.Detail})
 	}
 	for _, one := range c.sales {
 		if one.State.open() && !one.Closed && !one.ByCreator {
-			fn(Wait{Since: one.CreatedAt, Step: "sell", Detail: one.Detail})
+			fn(step{since: one.CreatedAt, kind: "sell", detail: one.Detail})
 		}
 	}
 	for _, p := range c.passes {
@@ -106,46 +106,77 @@ func (c *collection) eachWait(fn func(Wait)) {
 		switch {
 		case !p.State.open() || p.leaving():
 		case p.order != nil:
-			fn(Wait{Since: p.AskedAt, Step: "claim", Detail: p.Detail, free: p.free})
+			fn(step{since: p.AskedAt, kind: "claim", detail: p.Detail, free: p.free})
 		default:
-			fn(Wait{Since: p.AskedAt, Step: "gift", Detail: p.Detail})
+			fn(step{since: p.AskedAt, kind: "gift", detail: p.Detail})
 		}
 		for _, ch := range p.Changes {
 			if ch.State.open() {
-				fn(Wait{Since: ch.AskedAt, Step: ch.Kind, Detail: cmp.Or(ch.Detail, mintingDetail), free: p.free})
+				fn(step{since: ch.AskedAt, kind: ch.Kind, detail: cmp.Or(ch.Detail, mintingDetail), free: p.free})
 			}
 		}
 	}
 }
 
-// expectedWait returns about how long the pass of a link that is being claimed will take; 0 if nobody knows.
-func (s *Service) expectedWait(l link) time.Duration {
+// LinksWarning says so if the open links on a collection's chain cost more than the operator can pay in a day, and is
+// empty otherwise. It also counts the links that Links would make for the planned orders.
+func (s Payments) LinksWarning(contract model.Address, planned ...NewOrder) string {
+	chain, more := s.countNewLinks(contract, planned)
+	if s.cfg.Payers[chain] == nil {
+		return ""
+	}
+
+	if found := s.onChain(chain).CheckLinks(more); len(found) > 0 {
+		return found[0].Says + ". Ask the operator to " + found[0].Fix
+	}
+	return ""
+}
+
+// countNewLinks returns chain 0 for an unknown collection.
+func (s Payments) countNewLinks(contract model.Address, planned []NewOrder) (model.ChainID, int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	c, p := l.collection, l.collection.passes[l.order.Number]
-	payer := s.cfg.Payers[c.Chain]
-	switch detail := cmp.Or(c.Detail, p.last().Detail, p.Detail); {
-	case detail == untilTomorrow && s.cfg.Ledger.HasPending(c.Chain): // reservations may be all that is in the way
-	case detail == untilTomorrow:
-		return time.Until(time.Now().Truncate(24 * time.Hour).Add(24 * time.Hour))
-	case detail != "" || payer == nil:
-		return 0
+	c, err := s.find(contract)
+	if err != nil {
+		return 0, 0
 	}
-	// A round of transactions waits for the next block, and on fast chains for the provider's budget.
-	round, rounds := max(payer.BlockTime(), minRound), 1
-	if p.free { // each takes two transactions
-		return time.Duration(2+2*s.freeWaiting[c.Chain]/freeLane.width()) * round
-	}
-	if !c.busy[p.Number] {
-		ahead, _ := slices.BinarySearchFunc(s.queues[c.Chain], p.AskedAt, time.Time.Compare)
-		perRound := claimsLane.batches() * s.batchSize(c.Chain)
-		if c.batches == batchesOff || compat.Held() {
-			perRound = crowd
+	fresh, used := map[model.Hash]bool{}, map[int64]bool{}
+	for _, n := range planned {
+		o, known, err := c.orderFor(n.ID, used)
+		wasRevoked := o.Ended && c.passes[o.Number] == nil
+		if err == nil && (!known || wasRevoked) {
+			fresh[o.Key] = true
 		}
-		rounds += 1 + ahead/perRound
 	}
-	if !p.moving().IsZero() || (c.batches == batchesUntried && !c.busy[p.Number]) { // a burn, or the setup, comes first
-		rounds++
+	return c.Chain, len(fresh)
+}
+
+// Roles returns what was last read about the roles in a chain's collections. It asks no provider.
+func (s Payments) Roles(chain model.ChainID) (out paystatus.Roles) {
+	if !s.cfg.Admin.IsZero() {
+		out.Admin = evm.Checksum(s.cfg.Admin)
 	}
-	return time.Duration(rounds) * round
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, c := range s.collections {
+		if c.Chain != chain || c.State != Done {
+			continue
+		}
+		if c.roles.readAt.IsZero() {
+			out.Unread++
+			continue
+		}
+		out.Read++
+		if len(c.roles.KeyLacks) > 0 {
+			out.Key.Add(evm.Checksum(c.Contract), strings.Join(c.roles.KeyLacks, ", "))
+		}
+		switch {
+		case !c.roles.LacksAdmin:
+		case !c.roles.canGrant():
+			out.NoAdmin.Add(evm.Checksum(c.Contract), "the paying key is not an admin there")
+		case c.roles.grantError != "":
+			out.NoAdmin.Add(evm.Checksum(c.Contract), c.roles.grantError)
+		}
+	}
+	return out
 }

@@ -13,6 +13,9 @@ import (
 	"github.com/streamgate/streamgate/internal/storage/compat"
 )
 
+// Sales starts and ends the contracts that sell passes for coins or tokens.
+type Sales struct{ *registry }
+
 const (
 	// maxSales limits the sales of a collection, including those that are over.
 	maxSales = 50
@@ -79,7 +82,7 @@ type NewSale struct {
 
 // Sell reserves passes for a sale, and begins to deploy it and to let it mint. It makes every check first. A retry
 // returns the same sale. With ByCreator, the caller must send the returned data to the CREATE2 deployer.
-func (s *Service) Sell(ctx context.Context, contract model.Address, n NewSale) (Sale, []byte, error) {
+func (s Sales) Sell(ctx context.Context, contract model.Address, n NewSale) (Sale, []byte, error) {
 	const op = "origin/shop/passes.Sell"
 	if n.isForToken() && compat.Held() {
 		return Sale{}, nil, compat.ErrHeld("a sale for a token")
@@ -89,15 +92,14 @@ func (s *Service) Sell(ctx context.Context, contract model.Address, n NewSale) (
 	deployed := err == nil && c.State == Done
 	s.mu.Unlock()
 	if deployed { // otherwise the key is about to become its admin
-		err = s.mayGrant(ctx, c)
+		err = c.mayGrant(ctx)
 	}
 	if err = cmp.Or(err, checkLasts(n.Lasts)); err != nil {
 		return Sale{}, nil, fault.Wrap(op, err)
 	}
-	payer := s.cfg.Payers[c.Chain]
 	if n.Price == "0" {
-		n.Creator = cmp.Or(n.Creator, payer.Account())
-	} else if slices.Contains([]model.Address{{}, payer.Account(), contract}, n.Creator) {
+		n.Creator = cmp.Or(n.Creator, c.payer.Account())
+	} else if slices.Contains([]model.Address{{}, c.payer.Account(), contract}, n.Creator) {
 		return Sale{}, nil, fault.At(op, fault.Invalid, "/creator", "name your own wallet, which collects the money")
 	} else if err := s.CheckPayee(n.Creator); err != nil {
 		return Sale{}, nil, fault.Wrap(op, err)
@@ -107,13 +109,13 @@ func (s *Service) Sell(ctx context.Context, contract model.Address, n NewSale) (
 	defer s.notify()
 	n.Lasts, n.Ends = cmp.Or(n.Lasts, c.Lasts), n.Ends.UTC().Truncate(time.Second)
 	made, repeated := c.saleFor(n)
-	code, err := payer.SaleCode(contract, made.Terms, made.CreatedAt)
+	code, err := c.payer.SaleCode(contract, made.Terms, made.CreatedAt)
 	switch {
 	case err != nil || repeated:
 	case len(c.sales) >= maxSales:
 		err = fault.New(op, fault.Conflict, "a collection can have %d sales: create another", maxSales)
 	default:
-		made.Contract = payer.AddressOf(made.Salt, code)
+		made.Contract = c.payer.AddressOf(made.Salt, code)
 		if err = c.room("/number", int(n.Number)); err == nil {
 			err = s.commit(c, made)
 		}
@@ -141,9 +143,8 @@ func (c *collection) saleFor(n NewSale) (_ *sale, repeated bool) {
 }
 
 // mayGrant fails unless the operator's key can let a sale mint.
-func (s *Service) mayGrant(ctx context.Context, c *collection) error {
-	payer := s.cfg.Payers[c.Chain]
-	admin, err := payer.IsAdmin(ctx, c.Contract, payer.Account())
+func (c *collection) mayGrant(ctx context.Context) error {
+	admin, err := c.payer.IsAdmin(ctx, c.Contract, c.payer.Account())
 	if err == nil && !admin {
 		return fault.New("origin/shop/passes", fault.Conflict,
 			"the operator's key is no longer an admin of this pass: its admin can use 'streamgate contract sell'")
@@ -152,17 +153,17 @@ func (s *Service) mayGrant(ctx context.Context, c *collection) error {
 }
 
 // IsAdmin reports whether an account may grant the roles of a collection.
-func (s *Service) IsAdmin(ctx context.Context, contract, who model.Address) (bool, error) {
+func (s Sales) IsAdmin(ctx context.Context, contract, who model.Address) (bool, error) {
 	c, err := s.deployed(contract)
 	if err != nil {
 		return false, err
 	}
-	return s.cfg.Payers[c.Chain].IsAdmin(ctx, contract, who)
+	return c.payer.IsAdmin(ctx, contract, who)
 }
 
 // EndSale begins to revoke a sale's right to mint. Its unsold passes then become available again, and the creator
 // can still collect its money.
-func (s *Service) EndSale(contract, at model.Address) error {
+func (s Sales) EndSale(contract, at model.Address) error {
 	const op = "origin/shop/passes.EndSale"
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -180,8 +181,8 @@ func (s *Service) EndSale(contract, at model.Address) error {
 	return fault.Wrap(op, s.commit(c, &next))
 }
 
-// Sales lists the sales of a collection, newest first.
-func (s *Service) Sales(contract model.Address) (out []Sale) {
+// Of lists the sales of a collection, newest first.
+func (s Sales) Of(contract model.Address) (out []Sale) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if c := s.collections[contract]; c != nil {
@@ -195,7 +196,7 @@ func (s *Service) Sales(contract model.Address) (out []Sale) {
 
 // Observe takes note of a sale that was read from the chain. One that was made elsewhere counts towards the supply
 // from now on, and one that is over releases its unsold passes.
-func (s *Service) Observe(seen model.Sale) {
+func (s Sales) Observe(seen model.Sale) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	c := s.collections[seen.Pass]

@@ -22,15 +22,15 @@ const untilTomorrow = "the operator's daily budget is used up: this continues to
 
 // work is one step for a collection, while it runs.
 type work struct {
-	*Service
+	*registry
 	c      *collection
 	payer  Payer
 	reorgs int // of the collection, when the step began
 }
 
 // newWork needs s.mu.
-func (s *Service) newWork(c *collection) work {
-	return work{Service: s, c: c, payer: s.cfg.Payers[c.Chain], reorgs: c.reorgs}
+func (s *registry) newWork(c *collection) work {
+	return work{registry: s, c: c, payer: c.payer, reorgs: c.reorgs}
 }
 
 // outdated reports whether a reorg has reopened any of the collection's steps since this one began. What it has
@@ -85,7 +85,7 @@ func (w work) delayed(step, was string, err error) string {
 
 // stored logs the error of a worker's write, and reports whether there was none. The chain tells the next attempt
 // what became of the step.
-func (s *Service) stored(c *collection, err error) bool {
+func (s *registry) stored(c *collection, err error) bool {
 	if err != nil && !errors.Is(err, errOutdated) {
 		s.cfg.Log.Error("state of passes not stored", zap.Stringer("contract", c.Contract), zap.Error(err))
 	}

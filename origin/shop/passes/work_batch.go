@@ -56,13 +56,12 @@ func (c *collection) wantsBatches() bool {
 func (p *pass) fitsBatch() bool { return p.State.open() && p.next() < 0 && !p.alone && !p.free }
 
 // batchSize returns how many passes a batch may have on a chain.
-func (s *Service) batchSize(chain model.ChainID) int {
+func (s *registry) batchSize(chain model.ChainID) int {
 	return cmp.Or(s.cfg.Payers[chain].Funds().BatchSize, crowd) // it is 0 until the chain's prices are known
 }
 
 // setUpBatches deploys the minter if the chain has none, and lets it mint in a collection.
-func (s *Service) setUpBatches(ctx context.Context, c *collection) result {
-	payer := s.cfg.Payers[c.Chain]
+func (s worker) setUpBatches(ctx context.Context, c *collection) result {
 	pay := func(key string, send func(context.Context, model.Address, model.PaymentLog) error) error {
 		_, err := s.cfg.Ledger.Pay(ctx, sponsor.Job{Key: key, Chain: c.Chain}, func(string) {},
 			func(log model.PaymentLog) error { return send(ctx, c.Contract, log) })
@@ -70,11 +69,11 @@ func (s *Service) setUpBatches(ctx context.Context, c *collection) result {
 	}
 	err := s.sharedTurns[c.Chain].take(ctx)
 	if err == nil {
-		err = pay(fmt.Sprintf("minter/%d", c.Chain), payer.DeployMinter)
+		err = pay(fmt.Sprintf("minter/%d", c.Chain), c.payer.DeployMinter)
 		s.sharedTurns[c.Chain].end()
 	}
 	if err == nil {
-		err = pay(fmt.Sprintf("minter/%d/%s", c.Chain, c.Contract), payer.GrantMinter)
+		err = pay(fmt.Sprintf("minter/%d/%s", c.Chain, c.Contract), c.payer.GrantMinter)
 	}
 	if ctx.Err() != nil {
 		return idle
@@ -89,7 +88,7 @@ func (s *Service) setUpBatches(ctx context.Context, c *collection) result {
 	return advanced
 }
 
-func (s *Service) stopBatches(c *collection, cause error) {
+func (s *registry) stopBatches(c *collection, cause error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if c.batches != batchesOff {

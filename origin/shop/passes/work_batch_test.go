@@ -19,7 +19,7 @@ func withCollection(t *testing.T, c *chain, daily int64, test func(*testing.T, *
 		c.owners = map[string]model.Wallet{}
 		s, stop := run(t, c, &rows{all: map[string][]byte{}}, daily)
 		defer stop()
-		made, _ := s.Create(passes.NewCollection{Name: "Crew"})
+		made, _ := s.Collections.Create(passes.NewCollection{Name: "Crew"})
 		synctest.Wait()
 		c.sent = 0
 		test(t, s, made.Contract)
@@ -38,10 +38,10 @@ func TestTransactionsForACrowd(t *testing.T) {
 		node := &chain{mostInBatch: c.mostInBatch}
 		compat.Hold(c.held)
 		withCollection(t, node, 1000, func(t *testing.T, s *passes.Service, contract model.Address) {
-			_, _ = s.Give(contract, crowd(0, 40), 0)
+			_, _ = s.Holders.Give(contract, crowd(0, 40), 0)
 			time.Sleep(time.Minute)
 			synctest.Wait()
-			if got := s.List()[0].Given; got != (passes.Given{Done: 40}) || len(node.owners) != 40 || node.sent != c.want {
+			if got := s.Collections.List()[0].Given; got != (passes.Given{Done: 40}) || len(node.owners) != 40 || node.sent != c.want {
 				t.Errorf("%s: %+v after %d transactions, want %d", name, got, node.sent, c.want)
 			}
 		})
@@ -52,10 +52,10 @@ func TestTransactionsForACrowd(t *testing.T) {
 func TestPassesThatTrickleInShareTransactions(t *testing.T) {
 	node := &chain{mostInBatch: 10}
 	withCollection(t, node, 1000, func(t *testing.T, s *passes.Service, contract model.Address) {
-		_, _ = s.Give(contract, crowd(0, 20), 0)
+		_, _ = s.Holders.Give(contract, crowd(0, 20), 0)
 		time.Sleep(time.Minute)
 		for i := range 25 {
-			_, _ = s.Give(contract, crowd(20+i, 21+i), 0)
+			_, _ = s.Holders.Give(contract, crowd(20+i, 21+i), 0)
 			time.Sleep(190 * time.Millisecond)
 		}
 		time.Sleep(time.Second)
@@ -70,9 +70,9 @@ func TestPassesThatTrickleInShareTransactions(t *testing.T) {
 func claimAll(t *testing.T, s *passes.Service, contract model.Address, n int) (waits []time.Duration) {
 	var secrets []string
 	for i, wallet := range crowd(0, n) {
-		made, err := s.Links(contract, account.Maker{}, passes.NewOrder{ID: fmt.Sprint(i)})
+		made, err := s.Orders.Links(contract, account.Maker{}, passes.NewOrder{ID: fmt.Sprint(i)})
 		if err == nil {
-			err = s.Claim(made[0].Secret, passes.Recipient{Wallet: wallet}, func(account.Maker) bool { return true })
+			err = s.Claims.Claim(made[0].Secret, passes.Recipient{Wallet: wallet}, func(account.Maker) bool { return true })
 		}
 		if err != nil {
 			t.Fatal(err)
@@ -84,7 +84,7 @@ func claimAll(t *testing.T, s *passes.Service, contract model.Address, n int) (w
 	ended, cancel := context.WithCancel(t.Context())
 	cancel()
 	for _, secret := range secrets {
-		_, o, _ := s.Look(ended, secret)
+		_, o, _ := s.Claims.Look(ended, secret)
 		waits = append(waits, o.Wait)
 	}
 	return waits
@@ -99,7 +99,7 @@ func TestExpectedWaitGrowsWithThePlaceInTheQueue(t *testing.T) {
 		if got := fmt.Sprint(waits[0], waits[100], waits[199]); got != "4s 8s 16s" {
 			t.Errorf("the first, the middle and the last wait %s", got)
 		}
-		if p := s.Payments()[0]; p.Waiting != 200 || p.Oldest.Step != "claim" || time.Since(p.Oldest.Since) != 5200*time.Millisecond {
+		if p := s.Payments.Status().Chains[0]; p.Waiting != 200 || p.Oldest.Step != "claim" || time.Since(p.Oldest.Since) != 5200*time.Millisecond {
 			t.Errorf("%+v", p)
 		}
 	})
@@ -116,7 +116,7 @@ func TestBuyerIsNotToldOfTomorrowBecauseOfAReservation(t *testing.T) {
 			node.mineLate()
 			time.Sleep(time.Minute)
 		}
-		if got := s.List()[0].Given; got != (passes.Given{Done: 2}) {
+		if got := s.Collections.List()[0].Given; got != (passes.Given{Done: 2}) {
 			t.Errorf("%+v", got)
 		}
 	})

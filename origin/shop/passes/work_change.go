@@ -98,7 +98,7 @@ func (a *attempt) burn(ctx context.Context, log model.PaymentLog) error {
 }
 
 func (a *attempt) readPass(ctx context.Context) (event, error) {
-	states, at, err := a.readFrom(ctx, a.c, a.p.Block, a.p.id())
+	states, at, err := a.c.readFrom(ctx, a.p.Block, a.p.id())
 	if err != nil {
 		return nil, err
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"strconv"
 
 	"go.uber.org/zap"
 
@@ -15,7 +16,7 @@ import (
 // otherKey is why a collection fails whose address belongs to an earlier key.
 const otherKey = "only the key that the operator had when this pass was created can deploy it: create another"
 
-// code returns the creation code of a collection. Needs s.mu once the collection is in the Service.
+// code returns the creation code of a collection. Needs s.mu once the collection is in the registry.
 func (c *collection) code(payer Payer) []byte {
 	if c.profile == nil {
 		return payer.OlderPassCode(c.Name, c.Symbol)
@@ -37,7 +38,7 @@ func (w work) deployImplementation(ctx context.Context) error {
 }
 
 // deploy makes a collection.
-func (s *Service) deploy(ctx context.Context, c *collection) result {
+func (s worker) deploy(ctx context.Context, c *collection) result {
 	s.mu.Lock()
 	w, was := s.newWork(c), c.Collection
 	code, isClone := c.code(w.payer), c.profile != nil
@@ -79,7 +80,7 @@ func (w work) noteDeployment(state State, detail, transaction string) bool {
 }
 
 // setState stores the state of a collection, and only then makes it the current one. Needs s.mu.
-func (s *Service) setState(c *collection, state State, detail, transaction string) error {
+func (s *registry) setState(c *collection, state State, detail, transaction string) error {
 	next := c.Collection
 	next.State, next.Detail, next.Transaction = state, detail, cmp.Or(transaction, c.Transaction)
 	if err := saveCollection(s.cfg.Store, next); err != nil {
@@ -89,29 +90,47 @@ func (s *Service) setState(c *collection, state State, detail, transaction strin
 	return nil
 }
 
-// Retry begins to deploy a failed collection again, at the same address. For any other, it changes nothing.
-func (s *Service) Retry(contract model.Address) (Collection, error) {
-	const op = "origin/shop/passes.Retry"
+// writeProfile takes the wanted profile of a collection to the chain.
+func (s worker) writeProfile(ctx context.Context, c *collection) result {
+	s.mu.Lock()
+	w, was := s.newWork(c), *c.profile
+	s.mu.Unlock()
+	job := sponsor.Job{Key: profileJob + "/" + c.Contract.String() + "/" + strconv.Itoa(was.Version), Chain: c.Chain}
+	_, err := s.cfg.Ledger.Pay(ctx, job, func(string) {}, func(log model.PaymentLog) error {
+		return w.payer.SetProfile(ctx, c.Contract, was.onChain(s.pageOf(c), was.Version), log)
+	})
+	if ctx.Err() != nil {
+		return blocked
+	}
+	next := was
+	next.State, next.Detail = w.after("profile", was.Detail, model.Outcome{}, err)
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	c, err := s.find(contract)
-	if err == nil {
-		err = s.retry(c)
+	if *c.profile != was || w.outdated() {
+		return advanced // it was changed or reopened meanwhile
 	}
-	if err != nil {
-		return Collection{}, fault.Wrap(op, err)
+	if next == was || !s.stored(c, s.commit(c, &next)) || next.State.open() {
+		return idle
 	}
-	return c.summary(), nil
+	return advanced
 }
 
-// retry needs s.mu.
-func (s *Service) retry(c *collection) error {
-	if c.State != Failed {
-		return nil
+const factoryJob = "passkeys"
+
+// deployFactory puts the factory of passkey accounts on a chain. Our nodes need none, but anybody else who checks
+// such a login does, including watchers of older releases.
+func (s worker) deployFactory(ctx context.Context, chain model.ChainID) result {
+	payer, job := s.cfg.Payers[chain], sponsor.Job{Key: fmt.Sprintf("%s/%d", factoryJob, chain), Chain: chain}
+	_, err := s.cfg.Ledger.Pay(ctx, job, func(string) {}, func(log model.PaymentLog) error {
+		return payer.Deploy(ctx, model.Hash{}, payer.FactoryCode(), log)
+	})
+	if err != nil {
+		s.cfg.Log.Warn("factory of passkey accounts not deployed yet", zap.Uint64("chain", uint64(chain)),
+			zap.String("reason", fault.Public(err)))
+		return idle
 	}
-	if s.cfg.Payers[c.Chain] == nil {
-		return errNoPayer(c)
-	}
-	defer s.notify()
-	return s.setState(c, Waiting, "", "")
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.factories[chain] = Done
+	return advanced
 }

@@ -10,6 +10,9 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
+// worker sends the transactions that the other subjects have asked for.
+type worker struct{ *registry }
+
 // lane is a kind of work that does not wait for the others. So a long list of gifts delays no claim, and claims
 // or renewals without a budget delay no cancellation.
 type lane int
@@ -44,7 +47,7 @@ func (l lane) batches() int {
 
 // Run carries out what was asked for, until ctx ends. Transactions that were sent by then may still get into a block;
 // the next run finds out.
-func (s *Service) Run(ctx context.Context) error {
+func (s worker) Run(ctx context.Context) error {
 	var workers sync.WaitGroup
 	for chain := range s.cfg.Payers {
 		for l := range lanes {
@@ -55,7 +58,7 @@ func (s *Service) Run(ctx context.Context) error {
 	return nil
 }
 
-func (s *Service) runLane(ctx context.Context, chain model.ChainID, l lane) {
+func (s worker) runLane(ctx context.Context, chain model.ChainID, l lane) {
 	var steps sync.WaitGroup
 	defer steps.Wait()
 	plan := scheduler{singles: l.width(), batches: l.batches(), tasks: map[taskID]*progress{},
@@ -84,7 +87,7 @@ func (s *Service) runLane(ctx context.Context, chain model.ChainID, l lane) {
 	}
 }
 
-func (s *Service) runGroup(ctx context.Context, g group) []result {
+func (s worker) runGroup(ctx context.Context, g group) []result {
 	if !g.isBatch() {
 		return []result{g[0].run(ctx)}
 	}
@@ -96,7 +99,7 @@ func (s *Service) runGroup(ctx context.Context, g group) []result {
 }
 
 // notifyOfSteps wakes the workers, and the requests that wait for them.
-func (s *Service) notifyOfSteps() {
+func (s worker) notifyOfSteps() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.notify()
@@ -105,7 +108,7 @@ func (s *Service) notifyOfSteps() {
 }
 
 // tasks lists what waits in a lane. The channel is closed when that may have changed.
-func (s *Service) tasks(chain model.ChainID, l lane) (out []task, changed <-chan struct{}) {
+func (s worker) tasks(chain model.ChainID, l lane) (out []task, changed <-chan struct{}) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	var askedAt []time.Time
@@ -150,7 +153,7 @@ func (s *Service) tasks(chain model.ChainID, l lane) (out []task, changed <-chan
 
 // noteWaiting keeps what requests need to know about a lane. askedAt has a time for each pass that no worker has. Needs
 // s.mu.
-func (s *Service) noteWaiting(chain model.ChainID, l lane, askedAt []time.Time) {
+func (s worker) noteWaiting(chain model.ChainID, l lane, askedAt []time.Time) {
 	switch l {
 	case freeLane:
 		s.freeWaiting[chain] = len(askedAt)
@@ -168,7 +171,7 @@ func (s *Service) noteWaiting(chain model.ChainID, l lane, askedAt []time.Time) 
 }
 
 // tasksOfPasses returns the tasks for some waiting passes of a collection. Needs s.mu.
-func (s *Service) tasksOfPasses(c *collection, waiting []*pass) (out []task) {
+func (s worker) tasksOfPasses(c *collection, waiting []*pass) (out []task) {
 	awaitsBatches := len(waiting) > 0 && c.batches == batchesUntried && c.wantsBatches()
 	size := s.batchSize(c.Chain)
 	for _, p := range waiting {
@@ -225,7 +228,7 @@ func (p *pass) viewersLane() lane {
 }
 
 // advance takes the next step of one pass, or mints several. It skips passes that are busy or not due.
-func (s *Service) advance(ctx context.Context, contract model.Address, due func(*pass) bool, numbers ...int64) []result {
+func (s worker) advance(ctx context.Context, contract model.Address, due func(*pass) bool, numbers ...int64) []result {
 	s.mu.Lock()
 	c := s.collections[contract]
 	w := s.newWork(c)

@@ -157,7 +157,7 @@ func (w work) mintOnce(ctx context.Context, m *firstMint, log model.PaymentLog) 
 // readPast returns the newest block, which is at least the given one, and the passes that were burnt before this
 // process first minted any. The contract would mint those again, and a restored database may have forgotten them.
 func (w work) readPast(ctx context.Context, block uint64) (model.BlockRef, model.PassHistory, error) {
-	_, at, err := w.readFrom(ctx, w.c, block)
+	_, at, err := w.c.readFrom(ctx, block)
 	if err != nil {
 		return at, model.PassHistory{}, err
 	}
@@ -230,7 +230,7 @@ func (w work) giveAnother(number int64) (bool, error) {
 	if was.Replaced || was.leaving() || w.c.room("", 1) != nil || !compat.Enabled(compat.Passes) {
 		return was.Replaced, nil
 	}
-	old, number := *was, w.deriveNumber(w.c, was.Wallet, map[int64]bool{})
+	old, number := *was, w.c.deriveNumber(was.Wallet, map[int64]bool{})
 	old.Replaced = true
 	err := w.commit(w.c, &old, &pass{Gift: Gift{Wallet: was.Wallet, Number: number, State: Waiting}, AskedAt: was.AskedAt})
 	return err == nil, fault.As("origin/shop/passes.giveAnother", fault.Unavailable, err)
@@ -253,4 +253,25 @@ func (w work) updateGifts(all []*firstMint, do func(*pass, *firstMint)) bool {
 		}
 	}
 	return w.stored(w.c, w.addGifts(w.c, changed))
+}
+
+// countInSale uses up one of the sale's passes for a free order. The order's key is the salt, so that happens once.
+func (w work) countInSale(ctx context.Context, m *firstMint) error {
+	w.mu.Lock()
+	salt, code := m.order.Key, w.payer.TicketCode(m.order.Sale, w.c.Contract)
+	w.mu.Unlock()
+	key := "ticket/" + w.c.Contract.String() + "/" + m.id()
+	out, err := w.cfg.Ledger.Pay(ctx, sponsor.Job{Key: key, Chain: w.c.Chain, Claim: key, Free: true}, func(string) {},
+		func(log model.PaymentLog) error { return w.payer.Deploy(ctx, salt, code, log) })
+	switch {
+	case isFinal(err): // the CREATE2 deployer passes no reason on
+		return errSaleOver
+	case err != nil:
+		return err
+	}
+	m.Block = max(m.Block, out.Block)
+	if !w.updateGifts([]*firstMint{m}, func(p *pass, _ *firstMint) { p.Counted = true }) {
+		return errOutdated
+	}
+	return nil
 }

@@ -13,7 +13,7 @@ const mintSuffix = "mint"
 
 // reopen makes a step wait again, because a reorg has removed or moved its transaction. It ignores the Ledger's other
 // jobs.
-func (s *Service) reopen(key string) error {
+func (s worker) reopen(key string) error {
 	parts := append(strings.Split(key, "/"), "", "", "")
 	var contract, at model.Address
 	s.mu.Lock()
@@ -49,7 +49,7 @@ func (s *Service) reopen(key string) error {
 }
 
 // reopenPass reopens a step of a pass and all later ones. With burnt, the step keeps its burn. Needs s.mu.
-func (s *Service) reopenPass(c *collection, p pass, seq int, burnt bool) error {
+func (s worker) reopenPass(c *collection, p pass, seq int, burnt bool) error {
 	if seq == 0 && p.State == Failed {
 		return nil // the wallet may have been given another number since
 	}

@@ -4,15 +4,12 @@ import (
 	"context"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/model/evm"
-	"github.com/streamgate/streamgate/internal/model/paystatus"
 	"github.com/streamgate/streamgate/origin/shop/sponsor"
 )
 
@@ -41,39 +38,9 @@ func (r roleState) isDue(now time.Time) bool {
 // canGrant reports whether the second admin is missing, and the key can add it.
 func (r roleState) canGrant() bool { return r.LacksAdmin && !slices.Contains(r.KeyLacks, "admin") }
 
-// Roles returns what was last read about the roles in a chain's collections. It asks no provider.
-func (s *Service) Roles(chain model.ChainID) (out paystatus.Roles) {
-	if !s.cfg.Admin.IsZero() {
-		out.Admin = evm.Checksum(s.cfg.Admin)
-	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	for _, c := range s.collections {
-		if c.Chain != chain || c.State != Done {
-			continue
-		}
-		if c.roles.readAt.IsZero() {
-			out.Unread++
-			continue
-		}
-		out.Read++
-		if len(c.roles.KeyLacks) > 0 {
-			out.Key.Add(evm.Checksum(c.Contract), strings.Join(c.roles.KeyLacks, ", "))
-		}
-		switch {
-		case !c.roles.LacksAdmin:
-		case !c.roles.canGrant():
-			out.NoAdmin.Add(evm.Checksum(c.Contract), "the paying key is not an admin there")
-		case c.roles.grantError != "":
-			out.NoAdmin.Add(evm.Checksum(c.Contract), c.roles.grantError)
-		}
-	}
-	return out
-}
-
 // roleTasks returns a chain's tasks for the roles of all its collections. There are at most two, and they never
 // return blocked, so they hold up nothing else in their lane. Needs s.mu.
-func (s *Service) roleTasks(chain model.ChainID) (out []task) {
+func (s worker) roleTasks(chain model.ChainID) (out []task) {
 	now, deployed := time.Now(), 0
 	due, lackAdmin := map[model.Address]*collection{}, []*collection{}
 	for _, c := range s.collections {
@@ -100,7 +67,7 @@ func (s *Service) roleTasks(chain model.ChainID) (out []task) {
 }
 
 // checkRoles reads the roles of some collections.
-func (s *Service) checkRoles(ctx context.Context, chain model.ChainID, due map[model.Address]*collection) result {
+func (s worker) checkRoles(ctx context.Context, chain model.ChainID, due map[model.Address]*collection) result {
 	outcome := advanced
 	for some := range slices.Chunk(slices.Collect(maps.Keys(due)), rolesPerRead) {
 		found, err := s.cfg.Payers[chain].Roles(ctx, s.cfg.Admin, some...)
@@ -122,7 +89,7 @@ func (s *Service) checkRoles(ctx context.Context, chain model.ChainID, due map[m
 }
 
 // noteRoles takes in the roles of a collection, and logs a change of the key's.
-func (s *Service) noteRoles(c *collection, roles model.PassRoles) {
+func (s worker) noteRoles(c *collection, roles model.PassRoles) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	before := c.roles.KeyLacks
@@ -139,11 +106,11 @@ func (s *Service) noteRoles(c *collection, roles model.PassRoles) {
 
 // grantAdmin makes Config.Admin an admin of some collections. It takes one at a time, and so only one slot of a node's
 // pool.
-func (s *Service) grantAdmin(ctx context.Context, collections []*collection) result {
+func (s worker) grantAdmin(ctx context.Context, collections []*collection) result {
 	for _, c := range collections {
 		job := sponsor.Job{Key: "admin/" + s.cfg.Admin.String() + "/" + c.Contract.String(), Chain: c.Chain}
 		_, err := s.cfg.Ledger.Pay(ctx, job, func(string) {}, func(log model.PaymentLog) error {
-			return s.cfg.Payers[c.Chain].GrantAdmin(ctx, c.Contract, s.cfg.Admin, log)
+			return c.payer.GrantAdmin(ctx, c.Contract, s.cfg.Admin, log)
 		})
 		if ctx.Err() != nil {
 			return idle
@@ -157,7 +124,7 @@ func (s *Service) grantAdmin(ctx context.Context, collections []*collection) res
 }
 
 // noteGrant takes in an attempt to add the second admin, and logs it unless it failed in the same way before.
-func (s *Service) noteGrant(c *collection, err error) {
+func (s worker) noteGrant(c *collection, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if err == nil {

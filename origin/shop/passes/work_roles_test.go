@@ -55,7 +55,7 @@ func TestSecondAdminIsRetriedWithoutHoldingUpOtherWork(t *testing.T) {
 		db, c := &rows{all: map[string][]byte{}}, &adminless{chain: &chain{owners: map[string]model.Wallet{}}}
 		earlier, stop := run(t, c.chain, db, 10_000)
 		for i := range collections {
-			if _, err := earlier.Create(passes.NewCollection{Name: fmt.Sprint("Crew ", i)}); err != nil {
+			if _, err := earlier.Collections.Create(passes.NewCollection{Name: fmt.Sprint("Crew ", i)}); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -77,19 +77,19 @@ func TestSecondAdminIsRetriedWithoutHoldingUpOtherWork(t *testing.T) {
 		go func() { _ = s.Run(t.Context()) }() // the bubble waits for it
 
 		time.Sleep(30 * time.Minute) // fake time
-		roles := s.Roles(5)
+		roles := s.Payments.Roles(5)
 		if c.reads.Load() != 2 || roles.Read != collections || roles.NoAdmin.Detail != "the account is empty" {
 			t.Errorf("after %d reads: %+v", c.reads.Load(), roles)
 		}
-		made, err := s.Create(passes.NewCollection{Name: "Meanwhile"})
+		made, err := s.Collections.Create(passes.NewCollection{Name: "Meanwhile"})
 		synctest.Wait()
-		if now, _ := s.Get(made.Contract); err != nil || now.State != passes.Done {
+		if now, _ := s.Collections.Get(made.Contract); err != nil || now.State != passes.Done {
 			t.Errorf("a new collection: %+v, %v", now, err)
 		}
 
 		c.allowed.Store(true)
 		time.Sleep(2 * time.Minute)
-		if roles := s.Roles(5); c.grants.Load() != collections+1 || roles.NoAdmin.Collections > 0 {
+		if roles := s.Payments.Roles(5); c.grants.Load() != collections+1 || roles.NoAdmin.Collections > 0 {
 			t.Errorf("after %d grants: %+v", c.grants.Load(), roles)
 		}
 		time.Sleep(30 * time.Minute)

@@ -16,7 +16,7 @@ func (s *sale) due() bool {
 }
 
 // advanceSale takes the next step of a sale.
-func (s *Service) advanceSale(ctx context.Context, c *collection, one *sale) result {
+func (s worker) advanceSale(ctx context.Context, c *collection, one *sale) result {
 	s.mu.Lock()
 	w, was := s.newWork(c), *one
 	s.mu.Unlock()
@@ -58,7 +58,7 @@ func saleKey(c *collection, one *sale) string {
 }
 
 // payForSale sends one of a sale's transactions, at most once.
-func (s *Service) payForSale(ctx context.Context, c *collection, one *sale, step string, send func(model.PaymentLog) error) error {
+func (s worker) payForSale(ctx context.Context, c *collection, one *sale, step string, send func(model.PaymentLog) error) error {
 	job := sponsor.Job{Key: saleKey(c, one) + "/" + step, Chain: c.Chain}
 	out, err := s.cfg.Ledger.Pay(ctx, job, func(string) {}, send)
 	one.Block = max(one.Block, out.Block)
@@ -66,17 +66,16 @@ func (s *Service) payForSale(ctx context.Context, c *collection, one *sale, step
 }
 
 // openSale deploys a sale and lets it mint. For one that is ending, it only finishes what was sent.
-func (s *Service) openSale(ctx context.Context, c *collection, one *sale) error {
-	payer := s.cfg.Payers[c.Chain]
+func (s worker) openSale(ctx context.Context, c *collection, one *sale) error {
 	err := s.payForSale(ctx, c, one, "deploy", func(log model.PaymentLog) error {
 		if one.Ending || one.ByCreator {
 			return nil
 		}
-		code, err := payer.SaleCode(c.Contract, one.Terms, one.CreatedAt)
-		if err = cmp.Or(err, s.mayGrant(ctx, c)); err != nil {
+		code, err := c.payer.SaleCode(c.Contract, one.Terms, one.CreatedAt)
+		if err = cmp.Or(err, c.mayGrant(ctx)); err != nil {
 			return err
 		}
-		return payer.Deploy(ctx, one.Salt, code, log)
+		return c.payer.Deploy(ctx, one.Salt, code, log)
 	})
 	if err != nil {
 		return err
@@ -86,10 +85,10 @@ func (s *Service) openSale(ctx context.Context, c *collection, one *sale) error 
 			return nil
 		}
 		// The address follows from the code and the terms, so whatever is there is this sale.
-		if _, err := payer.Sale(ctx, one.Contract, model.Wallet{}); err != nil {
+		if _, err := c.payer.Sale(ctx, one.Contract, model.Wallet{}); err != nil {
 			return err
 		}
-		return payer.SetMinter(ctx, c.Contract, one.Contract, true, log)
+		return c.payer.SetMinter(ctx, c.Contract, one.Contract, true, log)
 	})
 	switch {
 	case err == nil:
@@ -102,23 +101,22 @@ func (s *Service) openSale(ctx context.Context, c *collection, one *sale) error 
 }
 
 // closeSale notes how many passes a sale has sold, once it can sell no more.
-func (s *Service) closeSale(ctx context.Context, c *collection, one *sale) error {
-	payer := s.cfg.Payers[c.Chain]
+func (s worker) closeSale(ctx context.Context, c *collection, one *sale) error {
 	if one.Ending {
 		err := s.payForSale(ctx, c, one, "end", func(log model.PaymentLog) error {
-			if _, _, err := s.readFrom(ctx, c, one.Block); err != nil {
+			if _, _, err := c.readFrom(ctx, one.Block); err != nil {
 				return err
 			}
-			return payer.SetMinter(ctx, c.Contract, one.Contract, false, log)
+			return c.payer.SetMinter(ctx, c.Contract, one.Contract, false, log)
 		})
 		if err != nil {
 			return err
 		}
 	}
-	if _, at, err := s.readFrom(ctx, c, one.Block); err != nil || !one.Ending && at.Time.Before(one.Ends) {
+	if _, at, err := c.readFrom(ctx, one.Block); err != nil || !one.Ending && at.Time.Before(one.Ends) {
 		return err
 	}
-	seen, err := payer.Sale(ctx, one.Contract, model.Wallet{})
+	seen, err := c.payer.Sale(ctx, one.Contract, model.Wallet{})
 	if err != nil && fault.KindOf(err) != fault.NotFound {
 		return err
 	}

@@ -15,9 +15,9 @@ func TestLinkLapsesWithItsPaidPeriodUntilAListExtendsThat(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s, stop := run(t, &chain{owners: map[string]model.Wallet{}}, &rows{all: map[string][]byte{}}, 100)
 		defer stop()
-		made, _ := s.Create(passes.NewCollection{Name: "Crew", Lasts: 60})
+		made, _ := s.Collections.Create(passes.NewCollection{Name: "Crew", Lasts: 60})
 		list := func() passes.Order {
-			links, err := s.Links(made.Contract, account.Maker{}, passes.NewOrder{ID: "1", PaidUntil: time.Now().Add(time.Hour)})
+			links, err := s.Orders.Links(made.Contract, account.Maker{}, passes.NewOrder{ID: "1", PaidUntil: time.Now().Add(time.Hour)})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -25,10 +25,10 @@ func TestLinkLapsesWithItsPaidPeriodUntilAListExtendsThat(t *testing.T) {
 		}
 		secret := list().Secret
 		claim := func() error {
-			return s.Claim(secret, passes.Recipient{Wallet: model.Wallet{1}}, func(account.Maker) bool { return true })
+			return s.Claims.Claim(secret, passes.Recipient{Wallet: model.Wallet{1}}, func(account.Maker) bool { return true })
 		}
 		time.Sleep(2 * time.Hour)
-		if _, o, _ := s.Look(t.Context(), secret); o.State != passes.OrderEnded || fault.KindOf(claim()) != fault.Conflict {
+		if _, o, _ := s.Claims.Look(t.Context(), secret); o.State != passes.OrderEnded || fault.KindOf(claim()) != fault.Conflict {
 			t.Errorf("after the period: %+v", o)
 		}
 		if o := list(); o.Secret != secret || o.State != passes.OrderOpen {

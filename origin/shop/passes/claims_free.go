@@ -8,7 +8,6 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/shop/sponsor"
 )
 
 // A passkey cannot send a transaction, so the origin takes a free sale's pass for it: it makes an order, has the sale
@@ -42,7 +41,7 @@ type FreeClaim struct {
 }
 
 // freeSale finds a free sale of a collection that was made here. Needs s.mu.
-func (s *Service) freeSale(ref model.SaleRef) (*collection, *sale, error) {
+func (s Claims) freeSale(ref model.SaleRef) (*collection, *sale, error) {
 	for _, c := range s.collections {
 		if one := c.sales[ref.Contract]; c.Chain == ref.Chain && one != nil && one.Price == "0" {
 			_, err := s.usable(c.Contract)
@@ -54,7 +53,7 @@ func (s *Service) freeSale(ref model.SaleRef) (*collection, *sale, error) {
 
 // FreeOffer describes a free sale. It asks no provider, so it may not know yet that wallets have taken the last pass.
 // The error is Conflict if the sale is over, and TooMany if the budget is used up.
-func (s *Service) FreeOffer(ref model.SaleRef) (FreeOffer, error) {
+func (s Claims) FreeOffer(ref model.SaleRef) (FreeOffer, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	c, one, err := s.freeSale(ref)
@@ -68,7 +67,7 @@ func (s *Service) FreeOffer(ref model.SaleRef) (FreeOffer, error) {
 }
 
 // roomForFree fails unless the sale is open, and today's budget covers one more pass. Needs s.mu.
-func (s *Service) roomForFree(c *collection, one *sale) error {
+func (s Claims) roomForFree(c *collection, one *sale) error {
 	if one.State != Done || one.Closed || one.due() {
 		return errSaleOver
 	}
@@ -81,7 +80,7 @@ func (s *Service) roomForFree(c *collection, one *sale) error {
 }
 
 // costOf returns about what so many mintings cost, in wei; 0 until the chain's fees are known.
-func (s *Service) costOf(chain model.ChainID, mintings int) *big.Int {
+func (s *registry) costOf(chain model.ChainID, mintings int) *big.Int {
 	each := s.cfg.Payers[chain].Funds().MintCost
 	if each == nil {
 		return new(big.Int)
@@ -90,7 +89,7 @@ func (s *Service) costOf(chain model.ChainID, mintings int) *big.Int {
 }
 
 // promiseToLinks keeps free claims from the money for so many links that are unused or being claimed.
-func (s *Service) promiseToLinks(chain model.ChainID, links int) {
+func (s worker) promiseToLinks(chain model.ChainID, links int) {
 	if links > 0 {
 		links += reservedFactor
 	}
@@ -98,7 +97,7 @@ func (s *Service) promiseToLinks(chain model.ChainID, links int) {
 }
 
 // ClaimFree makes an order for a free pass, begins to mint it, and returns the secret of its link.
-func (s *Service) ClaimFree(ctx context.Context, f FreeClaim) (secret string, err error) {
+func (s Claims) ClaimFree(ctx context.Context, f FreeClaim) (secret string, err error) {
 	const op = "origin/shop/passes.ClaimFree"
 	s.mu.Lock()
 	_, _, secret, err = s.checkFree(f)
@@ -115,7 +114,7 @@ func (s *Service) ClaimFree(ctx context.Context, f FreeClaim) (secret string, er
 	seen, err := s.cfg.Payers[f.Sale.Chain].Sale(ctx, f.Sale.Contract, wallet)
 	if err == nil {
 		seen.SaleRef = f.Sale
-		s.Observe(seen)
+		Sales(s).Observe(seen)
 		secret, err = s.orderFree(f, seen)
 	}
 	if err != nil {
@@ -125,17 +124,17 @@ func (s *Service) ClaimFree(ctx context.Context, f FreeClaim) (secret string, er
 }
 
 // checkFree returns the order that a claim would make, or the secret of the link if it is a retry. Needs s.mu.
-func (s *Service) checkFree(f FreeClaim) (c *collection, o order, secret string, err error) {
+func (s Claims) checkFree(f FreeClaim) (c *collection, o order, secret string, err error) {
 	c, one, err := s.freeSale(f.Sale)
 	if err != nil {
 		return nil, o, "", err
 	}
-	hash := s.derive(c, "free", f.Sale.Contract.String(), f.To.Key.Account().String(), f.Request)
-	o, known, err := s.orderFor(c, fmt.Sprintf("free-%x", hash[:8]), map[int64]bool{})
+	hash := c.derive("free", f.Sale.Contract.String(), f.To.Key.Account().String(), f.Request)
+	o, known, err := c.orderFor(fmt.Sprintf("free-%x", hash[:8]), map[int64]bool{})
 	switch {
 	case err != nil:
 	case known && o.Generation == 1:
-		secret = s.secret(c, &o)
+		secret = c.secret(&o)
 	case known:
 		err = fault.New("origin/shop/passes", fault.Conflict, "the link of this pass was replaced")
 	default:
@@ -146,7 +145,7 @@ func (s *Service) checkFree(f FreeClaim) (c *collection, o order, secret string,
 }
 
 // orderFree commits the order, if the sale as it was just read has a pass for it.
-func (s *Service) orderFree(f FreeClaim, seen model.Sale) (secret string, err error) {
+func (s Claims) orderFree(f FreeClaim, seen model.Sale) (secret string, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	c, o, secret, err := s.checkFree(f)
@@ -172,7 +171,7 @@ func (s *Service) orderFree(f FreeClaim, seen model.Sale) (secret string, err er
 	}
 	s.freeWaiting[c.Chain]++
 	s.notify()
-	return s.secret(c, &o), nil
+	return c.secret(&o), nil
 }
 
 // freeOrders returns how many orders of a sale it has yet to count, and how many a wallet has made. The contract sees
@@ -190,25 +189,4 @@ func (c *collection) freeOrders(sale model.Address, w model.Wallet) (uncounted, 
 		}
 	}
 	return uncounted, ofWallet
-}
-
-// countInSale uses up one of the sale's passes for a free order. The order's key is the salt, so that happens once.
-func (w work) countInSale(ctx context.Context, m *firstMint) error {
-	w.mu.Lock()
-	salt, code := m.order.Key, w.payer.TicketCode(m.order.Sale, w.c.Contract)
-	w.mu.Unlock()
-	key := "ticket/" + w.c.Contract.String() + "/" + m.id()
-	out, err := w.cfg.Ledger.Pay(ctx, sponsor.Job{Key: key, Chain: w.c.Chain, Claim: key, Free: true}, func(string) {},
-		func(log model.PaymentLog) error { return w.payer.Deploy(ctx, salt, code, log) })
-	switch {
-	case isFinal(err): // the CREATE2 deployer passes no reason on
-		return errSaleOver
-	case err != nil:
-		return err
-	}
-	m.Block = max(m.Block, out.Block)
-	if !w.updateGifts([]*firstMint{m}, func(p *pass, _ *firstMint) { p.Counted = true }) {
-		return errOutdated
-	}
-	return nil
 }

@@ -39,36 +39,24 @@ type recovery struct {
 
 func (recovery) key() []byte { return []byte{recoveryRow} }
 
-// SetRecovery switches recovery by email on or off.
-func (s *Service) SetRecovery(contract model.Address, byMail bool) (Collection, error) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	c, err := s.find(contract)
-	if err != nil {
-		return Collection{}, err
-	}
-	err = s.commit(c, &recovery{byMail})
-	return c.summary(), fault.Wrap("origin/shop/passes.SetRecovery", err)
-}
-
 // isRecoverable reports whether the pass of an order may follow its buyer's mailbox. Needs s.mu.
-func (s *Service) isRecoverable(l link) bool {
+func (l link) isRecoverable() bool {
 	c, o := l.collection, l.order
 	p := c.passes[o.Number]
-	return c.RecoveryByMail && s.cfg.Payers[c.Chain] != nil && !o.Withheld && !o.Replacing && !c.isCancelled(o) &&
+	return c.RecoveryByMail && c.payer != nil && !o.Withheld && !o.Replacing && !c.isCancelled(o) &&
 		p != nil && p.State == Done && p.onPasskey() && p.moving().IsZero()
 }
 
-func (s *Service) recoveryToken(l link, issued time.Time) string {
+func (l link) recoveryToken(issued time.Time) string {
 	raw := binary.BigEndian.AppendUint64(slices.Clone(l.collection.Contract[:]), uint64(l.order.Number))
 	raw = binary.BigEndian.AppendUint64(raw, uint64(issued.UnixMilli()))
 	// With the address in the MAC, correcting or erasing it ends the token.
-	mac := s.derive(l.collection, "recovery", l.order.Number, issued.UnixMilli(), l.order.buyer().String())
+	mac := l.collection.derive("recovery", l.order.Number, issued.UnixMilli(), l.order.buyer().String())
 	return strings.ToLower(base32.StdEncoding.EncodeToString(append(raw, mac[:]...)[:tokenEnd]))
 }
 
 // ordersFor returns all orders of a token's buyer, and whether the token was used. Needs s.mu.
-func (s *Service) ordersFor(token string) (all []link, used bool, err error) {
+func (s Buyers) ordersFor(token string) (all []link, used bool, err error) {
 	ended := fault.New("origin/shop/passes", fault.NotFound, "this link has expired or was used: ask for a new email")
 	raw, err := base32.StdEncoding.DecodeString(strings.ToUpper(token))
 	if err != nil || len(raw) != tokenEnd {
@@ -76,7 +64,7 @@ func (s *Service) ordersFor(token string) (all []link, used bool, err error) {
 	}
 	l, found := s.linkAt(OrderRef{model.Address(raw[:numberAt]), int64(binary.BigEndian.Uint64(raw[numberAt:]))})
 	issued := time.UnixMilli(int64(binary.BigEndian.Uint64(raw[issuedAt:])))
-	if !found || !hmac.Equal([]byte(token), []byte(s.recoveryToken(l, issued))) || time.Since(issued).Abs() > RecoveryTime {
+	if !found || !hmac.Equal([]byte(token), []byte(l.recoveryToken(issued))) || time.Since(issued).Abs() > RecoveryTime {
 		return nil, false, ended
 	}
 	all = s.ordersOfBuyer(l.order.buyer())
@@ -88,20 +76,20 @@ func (s *Service) ordersFor(token string) (all []link, used bool, err error) {
 
 // Recoverable returns the orders whose passes a token would move, and changes nothing. It fails with NotFound for a
 // token that does not work.
-func (s *Service) Recoverable(token string) ([]Purchase, error) {
+func (s Buyers) Recoverable(token string) ([]Purchase, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	all, _, err := s.ordersFor(token)
 	if err != nil {
 		return nil, err
 	}
-	all = slices.DeleteFunc(all, func(l link) bool { return !s.isRecoverable(l) })
-	return s.purchases(all[:min(len(all), maxRecovered)]), nil
+	all = slices.DeleteFunc(all, func(l link) bool { return !l.isRecoverable() })
+	return purchases(all[:min(len(all), maxRecovered)]), nil
 }
 
 // Recover uses up a token, and begins to move its buyer's passes to a passkey: all that Recoverable returns, or none.
 // Repeating it with the same passkey returns the same orders.
-func (s *Service) Recover(token string, to Recipient) ([]Purchase, error) {
+func (s Buyers) Recover(token string, to Recipient) ([]Purchase, error) {
 	const op = "origin/shop/passes.Recover"
 	if to.Passkey.Key.Account() != to.Wallet {
 		return nil, fault.At(op, fault.Invalid, "/passkey", "passes can only be recovered to a passkey")
@@ -118,13 +106,13 @@ func (s *Service) Recover(token string, to Recipient) ([]Purchase, error) {
 			return !isThere(l) || l.order.Withheld || time.Since(l.order.RecoveredAt) > RecoveryTime
 		})
 		if len(all) > 0 {
-			return s.purchases(all), nil
+			return purchases(all), nil
 		}
 	}
 	if err != nil {
 		return nil, err
 	}
-	all = slices.DeleteFunc(all, func(l link) bool { return !s.isRecoverable(l) || isThere(l) })
+	all = slices.DeleteFunc(all, func(l link) bool { return !l.isRecoverable() || isThere(l) })
 	if len(all) == 0 {
 		return nil, fault.At(op, fault.Conflict, "/passkey", "no pass needs to move to this passkey")
 	}
@@ -132,11 +120,11 @@ func (s *Service) Recover(token string, to Recipient) ([]Purchase, error) {
 	if err := s.moveAll(all, to); err != nil {
 		return nil, fault.Wrap(op, err)
 	}
-	return s.purchases(all), nil
+	return purchases(all), nil
 }
 
 // moveAll commits the moves of a recovery together. Needs s.mu.
-func (s *Service) moveAll(all []link, to Recipient) error {
+func (s Buyers) moveAll(all []link, to Recipient) error {
 	changes, now := map[*collection][]record{}, time.Now().UTC()
 	for _, l := range all {
 		c, o := l.collection, *l.order

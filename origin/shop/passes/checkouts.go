@@ -12,7 +12,8 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-// This file has what origin/shop/cards needs: a pass is reserved while somebody pays, and minted once they have.
+// Checkouts reserves a pass while somebody pays by card, and has it minted once they have.
+type Checkouts struct{ *registry }
 
 // maxFundsAge is how long the chain may be unreadable before nothing is sold.
 const maxFundsAge = 15 * time.Minute
@@ -37,7 +38,7 @@ func (c *collection) checkResale(number int64, to Recipient) error {
 
 // ForSale returns a collection, or why one more of its passes could not be minted today. It asks no provider. The error is
 // Conflict with the field /supply if it is sold out.
-func (s *Service) ForSale(contract model.Address) (Collection, error) {
+func (s Checkouts) ForSale(contract model.Address) (Collection, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	c, err := s.usable(contract)
@@ -48,7 +49,7 @@ func (s *Service) ForSale(contract model.Address) (Collection, error) {
 }
 
 // promised returns how many mintings on a chain are queued, held or kept in reserve. Needs s.mu.
-func (s *Service) promised(chain model.ChainID) int {
+func (s Checkouts) promised(chain model.ChainID) int {
 	n := len(s.queues[chain]) + reservedFactor
 	for _, c := range s.collections {
 		if c.Chain == chain {
@@ -60,7 +61,7 @@ func (s *Service) promised(chain model.ChainID) int {
 
 // Affordable returns how many more passes the operator's account and today's budget cover on a chain. It is large while
 // the cost is unknown.
-func (s *Service) Affordable(chain model.ChainID) int {
+func (s Checkouts) Affordable(chain model.ChainID) int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	payer := s.cfg.Payers[chain]
@@ -78,9 +79,9 @@ func (s *Service) Affordable(chain model.ChainID) int {
 }
 
 // checkMintable fails unless the operator's key can mint one more pass besides those that are promised. Needs s.mu.
-func (s *Service) checkMintable(c *collection) error {
+func (s Checkouts) checkMintable(c *collection) error {
 	const op = "origin/shop/passes"
-	needed, funds := s.costOf(c.Chain, s.promised(c.Chain)+1), s.cfg.Payers[c.Chain].Funds()
+	needed, funds := s.costOf(c.Chain, s.promised(c.Chain)+1), c.payer.Funds()
 	switch {
 	case c.State != Done:
 		return fault.New(op, fault.Unavailable, "the pass is not on the chain yet")
@@ -110,7 +111,7 @@ func (c *collection) hasFailedToMint() bool {
 
 // Hold keeps a pass and the money for its minting for an order, until Release or Fulfil. It fails like ForSale. An order
 // that only renews a pass takes none of the supply.
-func (s *Service) Hold(contract model.Address, id string, renews bool) error {
+func (s Checkouts) Hold(contract model.Address, id string, renews bool) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	c, err := s.usable(contract)
@@ -129,7 +130,7 @@ func (s *Service) Hold(contract model.Address, id string, renews bool) error {
 }
 
 // RestoreHold is Hold without its checks. Holds are only in memory, so their owner restores them after a restart.
-func (s *Service) RestoreHold(contract model.Address, id string) {
+func (s Checkouts) RestoreHold(contract model.Address, id string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if c := s.collections[contract]; c != nil {
@@ -138,7 +139,7 @@ func (s *Service) RestoreHold(contract model.Address, id string) {
 }
 
 // Release ends the hold of an order, if it has one.
-func (s *Service) Release(contract model.Address, id string) {
+func (s Checkouts) Release(contract model.Address, id string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if c := s.collections[contract]; c != nil {
@@ -155,7 +156,7 @@ type Paid struct {
 
 // Fulfil makes an order and claims it in one step. Repeating it retries a failed minting, and changes nothing else. Its
 // link has no maker, so it outlasts every member of the team.
-func (s *Service) Fulfil(contract model.Address, paid Paid) (Order, error) {
+func (s Checkouts) Fulfil(contract model.Address, paid Paid) (Order, error) {
 	const op = "origin/shop/passes.Fulfil"
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -163,7 +164,7 @@ func (s *Service) Fulfil(contract model.Address, paid Paid) (Order, error) {
 	if err != nil {
 		return Order{}, fault.Wrap(op, err)
 	}
-	o, known, err := s.orderFor(c, paid.ID, map[int64]bool{})
+	o, known, err := c.orderFor(paid.ID, map[int64]bool{})
 	switch p := c.passes[o.Number]; {
 	case err != nil:
 	case !known:
@@ -177,11 +178,11 @@ func (s *Service) Fulfil(contract model.Address, paid Paid) (Order, error) {
 		return Order{}, fault.Wrap(op, err)
 	}
 	s.notify()
-	return s.view(c, c.orders[o.Key]), nil
+	return c.view(c.orders[o.Key]), nil
 }
 
 // addPaid needs s.mu.
-func (s *Service) addPaid(c *collection, o order, paid Paid) error {
+func (s Checkouts) addPaid(c *collection, o order, paid Paid) error {
 	// The buyer has typed these at Stripe. What we would refuse must not cost them the pass.
 	if _, err := (NewOrder{Name: paid.Name}).tidy(); err != nil {
 		paid.Name = ""
@@ -204,35 +205,4 @@ func (s *Service) addPaid(c *collection, o order, paid Paid) error {
 	}
 	s.name(paid.To.Wallet, &o)
 	return nil
-}
-
-// OrderWith returns the order with an id, if there is one.
-func (s *Service) OrderWith(contract model.Address, id string) (_ Order, found bool) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	c := s.collections[contract]
-	if c == nil {
-		return Order{}, false
-	}
-	o := s.orderWith(c, id)
-	if o == nil {
-		return Order{}, false
-	}
-	return s.view(c, o), true
-}
-
-// OrdersIn returns the orders whose passes the origin has put into a wallet, or is about to, except cancelled ones.
-func (s *Service) OrdersIn(contract model.Address, w model.Wallet) (out []Order) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	c := s.collections[contract]
-	if c == nil {
-		return nil
-	}
-	for _, p := range c.passes {
-		if p.order != nil && cmp.Or(p.moving(), p.owner()) == w && !c.isCancelled(p.order) {
-			out = append(out, s.view(c, p.order))
-		}
-	}
-	return out
 }

@@ -46,7 +46,7 @@ func secondsUntil(t time.Time) int64 { return max(1, t.Unix()-time.Now().Unix())
 
 // Links returns a claim link for each order. An order keeps its link and its terms, and a cancelled one stays
 // cancelled unless NewOrder.Again is set. If the passes do not suffice for all, Links makes none.
-func (s *Service) Links(contract model.Address, by account.Maker, wanted ...NewOrder) ([]Order, error) {
+func (s Orders) Links(contract model.Address, by account.Maker, wanted ...NewOrder) ([]Order, error) {
 	const op = "origin/shop/passes.Links"
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -58,7 +58,7 @@ func (s *Service) Links(contract model.Address, by account.Maker, wanted ...NewO
 	var opened int
 	keys, seen, used := make([]model.Hash, len(wanted)), map[model.Hash]bool{}, map[int64]bool{}
 	for i, n := range wanted {
-		o, known, err := s.orderFor(c, n.ID, used)
+		o, known, err := c.orderFor(n.ID, used)
 		n, bad := n.tidy()
 		if err = cmp.Or(err, bad); err != nil {
 			return nil, fault.Wrap(op, err)
@@ -70,11 +70,11 @@ func (s *Service) Links(contract model.Address, by account.Maker, wanted ...NewO
 		seen[o.Key] = true
 		var records []record
 		if known && n.Again && c.isCancelled(&o) {
-			if records, err = s.setAside(c, o); err != nil {
+			if records, err = c.setAside(o); err != nil {
 				return nil, fault.Wrap(op, err)
 			}
 			n.Name, n.Email = cmp.Or(n.Name, o.Name), cmp.Or(n.Email, o.Email)
-			o, known = s.newOrder(c, n.ID, o.Generation, used), false
+			o, known = c.newOrder(n.ID, o.Generation, used), false
 		}
 		changed := c.setTerms(&o, n, known)
 		wasRevoked := o.Ended && c.passes[o.Number] == nil
@@ -98,7 +98,7 @@ func (s *Service) Links(contract model.Address, by account.Maker, wanted ...NewO
 	}
 	out := make([]Order, len(keys))
 	for i, key := range keys {
-		out[i] = s.view(c, c.orders[key])
+		out[i] = c.view(c.orders[key])
 	}
 	return out, nil
 }
@@ -132,12 +132,65 @@ func (c *collection) hasLapsed(o *order) bool {
 
 // setAside returns the records that keep a cancelled order under a key that no id leads to. The id then names only the
 // new order, so a second refund takes back the right pass, in older releases too. Needs s.mu.
-func (s *Service) setAside(c *collection, o order) ([]record, error) {
-	if s.view(c, &o).State == OrderFailed {
+func (c *collection) setAside(o order) ([]record, error) {
+	if c.view(&o).State == OrderFailed {
 		return nil, fault.New("origin/shop/passes", fault.Conflict,
 			"the earlier pass of this order could not be taken back: cancel the order again first")
 	}
-	o.Key = s.derive(c, "earlier order", o.Key.String(), o.Number)
+	o.Key = c.derive("earlier order", o.Key.String(), o.Number)
 	pass := *c.passes[o.Number] // it is committed again so that it points to the new key
 	return []record{&o, &pass}, nil
+}
+
+// EndLinks revokes the unused links for some token ids. Their orders can get new links.
+func (s Orders) EndLinks(contract model.Address, numbers []int64) error {
+	const op = "origin/shop/passes.EndLinks"
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c, err := s.find(contract)
+	if err != nil {
+		return err
+	}
+	var ended []record
+	for _, n := range numbers {
+		if was := c.reserved[n]; was != nil && (c.passes[n] == nil || was.Replacing) {
+			o := *was
+			o.Ended, o.Replacing = !o.Replacing, false
+			ended = append(ended, &o)
+		}
+	}
+	for some := range slices.Chunk(ended, ordersPerWrite) {
+		if err := s.commit(c, some...); err != nil {
+			return fault.Wrap(op, err)
+		}
+	}
+	return nil
+}
+
+// Replace ends the link of an order, and returns a new one. If the pass was claimed, whoever uses the new link gets
+// it from the lost passkey or wallet, which works until then.
+func (s Orders) Replace(contract model.Address, by account.Maker, id string) (Order, error) {
+	const op = "origin/shop/passes.Replace"
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c, err := s.usable(contract)
+	if err != nil {
+		return Order{}, fault.Wrap(op, err)
+	}
+	o, known, err := c.orderFor(id, map[int64]bool{})
+	switch state := c.view(&o).State; {
+	case err != nil:
+	case !known:
+		err = fault.At(op, fault.NotFound, "/order_id", "no such order")
+	case state == OrderClaimed || state == OrderOpen:
+		o.Maker, o.Replacing, o.Generation = by, c.passes[o.Number] != nil, o.Generation+1
+		o.Withheld = true
+		err = s.commit(c, &o)
+	default:
+		err = fault.New(op, fault.Conflict, "the order is %s, so its link cannot be replaced", state)
+	}
+	if err != nil {
+		return Order{}, fault.Wrap(op, err)
+	}
+	return c.view(&o), nil
 }

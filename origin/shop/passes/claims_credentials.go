@@ -60,7 +60,7 @@ func buyerKey(email string) model.Hash {
 }
 
 // indexBuyer notes who an order's person is, or that they were erased. was is its previous buyer. Needs s.mu.
-func (s *Service) indexBuyer(l link, was model.Hash) {
+func (s *registry) indexBuyer(l link, was model.Hash) {
 	now := l.order.buyer()
 	if now == was {
 		return
@@ -76,7 +76,7 @@ func (s *Service) indexBuyer(l link, was model.Hash) {
 
 // earlierPasskey returns the passkey of the newest other order with the same email address; zero if there is none. It
 // leaves out passkeys that are being replaced, which are lost or stolen.
-func (s *Service) earlierPasskey(l link) Credential {
+func (s Claims) earlierPasskey(l link) Credential {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	others := slices.Clone(s.buyers[l.order.buyer()])

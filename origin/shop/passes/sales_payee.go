@@ -8,7 +8,7 @@ import (
 )
 
 // CheckPayee fails with Invalid if the origin knows that an address could never collect the money of a sale.
-func (s *Service) CheckPayee(payee model.Address) error {
+func (s Sales) CheckPayee(payee model.Address) error {
 	refuse := func(reason string) error {
 		return fault.At("origin/shop/passes.CheckPayee", fault.Invalid, "/creator",
 			"%s, so it could never collect the money: name your own wallet", reason)

@@ -39,6 +39,7 @@ type Collection struct {
 	Given       Given         `json:"given"`
 	Salt        model.Hash    `json:"salt"`
 
+	HasSales       bool `json:"-"`
 	RecoveryByMail bool `json:"-"` // it has a record of its own
 	// Profile is nil for a collection of a release up to 0.4. It has a record of its own.
 	Profile *ProfileStatus `json:"-"`
@@ -105,10 +106,10 @@ func saveGifts(s Store, contract model.Address, gifts ...*pass) error {
 }
 
 // load reads everything. Gifts come in the order of their numbers, after their collection.
-func load(s Store) (map[model.Address]*collection, error) {
+func load(cfg Config) (map[model.Address]*collection, error) {
 	const op = "origin/shop/passes.load"
 	out := map[model.Address]*collection{}
-	err := s.Scan(nil, nil, func(key, value []byte) (bool, error) {
+	err := cfg.Store.Scan(nil, nil, func(key, value []byte) (bool, error) {
 		at := model.Address{}
 		if copy(at[:], key) < len(at) {
 			return false, fault.New(op, fault.Corrupt, "key of %d bytes", len(key))
@@ -117,7 +118,7 @@ func load(s Store) (map[model.Address]*collection, error) {
 			var c storedCollection
 			err := json.Unmarshal(value, &c)
 			c.request = c.Request
-			out[at] = newCollection(c.Collection)
+			out[at] = cfg.newCollection(c.Collection)
 			return true, fault.As(op, fault.Corrupt, err)
 		}
 		c, g := out[at], &storedGift{}

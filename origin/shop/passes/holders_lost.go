@@ -11,7 +11,7 @@ import (
 
 // Lost returns those of some order ids whose passes were taken back, or which their holders have transferred, burnt or ended.
 // After an error, it still has the former.
-func (s *Service) Lost(ctx context.Context, contract model.Address, ids ...string) (lost []string, err error) {
+func (s Holders) Lost(ctx context.Context, contract model.Address, ids ...string) (lost []string, err error) {
 	c, lost, inWallets := s.sortOut(contract, ids)
 	for some := range slices.Chunk(inWallets, renewalsPerRead) {
 		gone, err := s.readGone(ctx, c, some)
@@ -30,7 +30,7 @@ type heldPass struct {
 }
 
 // sortOut finds the cancelled orders, and the passes that their holders can transfer.
-func (s *Service) sortOut(contract model.Address, ids []string) (c *collection, cancelled []string, inWallets []heldPass) {
+func (s Holders) sortOut(contract model.Address, ids []string) (c *collection, cancelled []string, inWallets []heldPass) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	c = s.collections[contract]
@@ -38,14 +38,14 @@ func (s *Service) sortOut(contract model.Address, ids []string) (c *collection, 
 		return nil, nil, nil
 	}
 	for _, id := range ids {
-		o := s.orderWith(c, id)
+		o := c.orderWith(id)
 		if o == nil {
 			continue
 		}
 		switch p := c.passes[o.Number]; {
 		case c.isCancelled(o):
 			cancelled = append(cancelled, id)
-		case p != nil && p.State == Done && p.next() < 0 && !p.onPasskey() && s.cfg.Payers[c.Chain] != nil:
+		case p != nil && p.State == Done && p.next() < 0 && !p.onPasskey() && c.payer != nil:
 			inWallets = append(inWallets, heldPass{*p, id})
 		}
 	}
@@ -53,7 +53,7 @@ func (s *Service) sortOut(contract model.Address, ids []string) (c *collection, 
 }
 
 // readGone returns the orders whose passes are not where the origin last minted them, or end too early.
-func (s *Service) readGone(ctx context.Context, c *collection, all []heldPass) (gone []string, err error) {
+func (s Holders) readGone(ctx context.Context, c *collection, all []heldPass) (gone []string, err error) {
 	s.mu.Lock()
 	w := s.newWork(c)
 	s.mu.Unlock()
@@ -61,7 +61,7 @@ func (s *Service) readGone(ctx context.Context, c *collection, all []heldPass) (
 	for i, p := range all {
 		copies[i] = p.pass
 	}
-	states, at, err := s.readCopies(ctx, c, copies)
+	states, at, err := c.readCopies(ctx, copies)
 	if err != nil {
 		return nil, err
 	}
@@ -92,7 +92,7 @@ func (s *Service) readGone(ctx context.Context, c *collection, all []heldPass) (
 }
 
 // hasChanged reports whether a change of a pass has begun since it was copied.
-func (s *Service) hasChanged(c *collection, was pass) bool {
+func (s Holders) hasChanged(c *collection, was pass) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return c.passes[was.Number].last().Seq != was.last().Seq

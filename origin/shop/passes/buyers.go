@@ -10,7 +10,8 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-// This file has what is needed to write to a buyer.
+// Buyers finds orders by their person: to write to them, to recover their passes, and to erase them.
+type Buyers struct{ *registry }
 
 // OrderRef names an order without saying anything about its person.
 type OrderRef struct {
@@ -27,7 +28,7 @@ type Purchase struct {
 }
 
 // linkAt needs s.mu.
-func (s *Service) linkAt(ref OrderRef) (_ link, found bool) {
+func (s Buyers) linkAt(ref OrderRef) (_ link, found bool) {
 	c := s.collections[ref.Contract]
 	if c == nil || c.reserved[ref.Number] == nil {
 		return link{}, false
@@ -36,53 +37,53 @@ func (s *Service) linkAt(ref OrderRef) (_ link, found bool) {
 }
 
 // ordersOfBuyer returns a copy, the oldest first. Needs s.mu.
-func (s *Service) ordersOfBuyer(buyer model.Hash) []link {
+func (s Buyers) ordersOfBuyer(buyer model.Hash) []link {
 	return slices.SortedFunc(slices.Values(s.buyers[buyer]), func(a, b link) int {
 		return cmp.Or(a.order.CreatedAt.Compare(b.order.CreatedAt), cmp.Compare(a.order.Number, b.order.Number))
 	})
 }
 
 // purchases needs s.mu.
-func (s *Service) purchases(all []link) []Purchase {
+func purchases(all []link) []Purchase {
 	out := make([]Purchase, len(all))
 	for i, l := range all {
-		out[i] = Purchase{Order: s.view(l.collection, l.order), PassName: l.collection.Name,
-			Recoverable: s.isRecoverable(l), RecoveredAt: l.order.RecoveredAt}
+		out[i] = Purchase{Order: l.collection.view(l.order), PassName: l.collection.Name,
+			Recoverable: l.isRecoverable(), RecoveredAt: l.order.RecoveredAt}
 	}
 	return out
 }
 
 // Purchase returns an order, if it exists.
-func (s *Service) Purchase(ref OrderRef) (_ Purchase, found bool) {
+func (s Buyers) Purchase(ref OrderRef) (_ Purchase, found bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	l, found := s.linkAt(ref)
 	if !found {
 		return Purchase{}, false
 	}
-	return s.purchases([]link{l})[0], true
+	return purchases([]link{l})[0], true
 }
 
 // PurchasesOf returns the orders with an email address, the oldest first.
-func (s *Service) PurchasesOf(email string) []Purchase {
+func (s Buyers) PurchasesOf(email string) []Purchase {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.purchases(s.ordersOfBuyer(buyerKey(strings.TrimSpace(email))))
+	return purchases(s.ordersOfBuyer(buyerKey(strings.TrimSpace(email))))
 }
 
 // RecoveryToken returns a token for all recoverable passes with the address of an order.
-func (s *Service) RecoveryToken(ref OrderRef) string {
+func (s Buyers) RecoveryToken(ref OrderRef) string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if l, found := s.linkAt(ref); found {
-		return s.recoveryToken(l, time.Now())
+		return l.recoveryToken(time.Now())
 	}
 	return ""
 }
 
 // TrustMailbox notes that the creator sends an order's link by email, and returns the order. Its buyer can then ask for
 // the link again, and recover the pass. With an address, the order gets that one.
-func (s *Service) TrustMailbox(contract model.Address, id, address string) (Order, error) {
+func (s Buyers) TrustMailbox(contract model.Address, id, address string) (Order, error) {
 	const op = "origin/shop/passes.TrustMailbox"
 	n, err := NewOrder{Email: address}.tidy()
 	if err != nil {
@@ -94,7 +95,7 @@ func (s *Service) TrustMailbox(contract model.Address, id, address string) (Orde
 	if err != nil {
 		return Order{}, err
 	}
-	was := s.orderWith(c, id)
+	was := c.orderWith(id)
 	if was == nil {
 		return Order{}, fault.At(op, fault.NotFound, "/order_id", "no such order")
 	}
@@ -106,5 +107,5 @@ func (s *Service) TrustMailbox(contract model.Address, id, address string) (Orde
 	if was.Withheld || was.Email != o.Email {
 		err = s.commit(c, &o)
 	}
-	return s.view(c, was), fault.Wrap(op, err)
+	return c.view(was), fault.Wrap(op, err)
 }

@@ -12,7 +12,7 @@ import (
 )
 
 // name gives a wallet without a name that of its order. A failure must not cost the viewer the pass.
-func (s *Service) name(w model.Wallet, o *order) {
+func (s *registry) name(w model.Wallet, o *order) {
 	if o.Name == "" {
 		return
 	}
@@ -27,7 +27,7 @@ func (s *Service) name(w model.Wallet, o *order) {
 
 // EraseWallet removes the names, addresses, ids and credentials from the orders that a wallet has claimed, and from the
 // unclaimed orders with the same email address. They can still be cancelled.
-func (s *Service) EraseWallet(w model.Wallet) error {
+func (s Buyers) EraseWallet(w model.Wallet) error {
 	const op = "origin/shop/passes.EraseWallet"
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -52,7 +52,7 @@ func (s *Service) EraseWallet(w model.Wallet) error {
 }
 
 // EraseOrder removes the name, the address and the id from an order that no wallet has claimed.
-func (s *Service) EraseOrder(contract model.Address, token string) error {
+func (s Buyers) EraseOrder(contract model.Address, token string) error {
 	const op = "origin/shop/passes.EraseOrder"
 	number, _ := strconv.ParseInt(token, 10, 64) // no order has 0
 	s.mu.Lock()
@@ -68,7 +68,7 @@ func (s *Service) EraseOrder(contract model.Address, token string) error {
 }
 
 // erase needs s.mu.
-func (s *Service) erase(l link) error {
+func (s Buyers) erase(l link) error {
 	o := *l.order
 	o.ID, o.Name, o.Email = "", "", ""
 	o.Credentials = nil
@@ -76,7 +76,7 @@ func (s *Service) erase(l link) error {
 }
 
 // unclaimedOrdersOf needs s.mu.
-func (s *Service) unclaimedOrdersOf(buyer model.Hash) []link {
+func (s Buyers) unclaimedOrdersOf(buyer model.Hash) []link {
 	return slices.DeleteFunc(slices.Clone(s.buyers[buyer]), func(l link) bool {
 		p := l.collection.passes[l.order.Number]
 		return p != nil && !p.Wallet.IsZero()
@@ -89,7 +89,7 @@ func (p *pass) wallets() []model.Wallet {
 }
 
 // unname undoes name for all wallets of an order, because they are one person's.
-func (s *Service) unname(wallets []model.Wallet, o *order) error {
+func (s Buyers) unname(wallets []model.Wallet, o *order) error {
 	names, err := s.cfg.Labels.Names(wallets...)
 	erased := map[model.Wallet]string{}
 	for w, name := range names {

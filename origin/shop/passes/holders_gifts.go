@@ -2,10 +2,6 @@ package passes
 
 import (
 	"cmp"
-	"crypto/hmac"
-	"crypto/sha256"
-	"encoding/binary"
-	"fmt"
 	"slices"
 	"strconv"
 	"time"
@@ -49,26 +45,6 @@ func (p *pass) id() string { return strconv.FormatInt(p.Number, 10) }
 // given reports whether the origin minted the pass for somebody, or means to.
 func (p *pass) given() bool { return !p.Foreign && !p.taken && !p.Wallet.IsZero() }
 
-// derive returns a secret value for a purpose in a collection.
-func (s *Service) derive(c *collection, purpose string, of ...any) (out model.Hash) {
-	mac := hmac.New(sha256.New, s.cfg.Key)
-	fmt.Fprintln(mac, append([]any{c.Contract, purpose}, of...)...)
-	mac.Sum(out[:0])
-	return out
-}
-
-// deriveNumber returns the first unused token id for an order or a wallet, and marks it as used. Needs s.mu.
-func (s *Service) deriveNumber(c *collection, of fmt.Stringer, used map[int64]bool) int64 {
-	for attempt := 0; ; attempt++ { // at most maxRecords are in use
-		h := s.derive(c, "token", of.String(), attempt)
-		n := firstDerived + int64(binary.BigEndian.Uint64(h[:])%(9*firstDerived))
-		if c.passes[n] == nil && c.reserved[n] == nil && !used[n] {
-			used[n] = true
-			return n
-		}
-	}
-}
-
 func checkLasts(seconds int64) error {
 	if seconds < 0 || seconds > maxLasts {
 		return fault.At("origin/shop/passes", fault.Invalid, "/lasts_seconds",
@@ -80,7 +56,7 @@ func checkLasts(seconds int64) error {
 // Give begins to give a pass to each wallet, valid for so many seconds, or for the collection's time if that is 0.
 // It skips wallets that were given one, unless that was taken back, and returns how many will get one. A failed
 // gift is retried under its number.
-func (s *Service) Give(contract model.Address, wallets []model.Wallet, lasts int64) (int, error) {
+func (s Holders) Give(contract model.Address, wallets []model.Wallet, lasts int64) (int, error) {
 	const op = "origin/shop/passes.Give"
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -116,7 +92,7 @@ func (s *Service) Give(contract model.Address, wallets []model.Wallet, lasts int
 			last++
 			p.Number, added = last, added+1
 		default:
-			p.Number, added = s.deriveNumber(c, w, used), added+1
+			p.Number, added = c.deriveNumber(w, used), added+1
 		}
 		giving = append(giving, p)
 	}
@@ -131,7 +107,7 @@ func (s *Service) Give(contract model.Address, wallets []model.Wallet, lasts int
 }
 
 // Gifts returns the passes that were given or claimed, by number, and what became of each.
-func (s *Service) Gifts(contract model.Address) (Collection, []Gift, error) {
+func (s Holders) Gifts(contract model.Address) (Collection, []Gift, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	c, err := s.find(contract)
@@ -146,76 +122,4 @@ func (s *Service) Gifts(contract model.Address) (Collection, []Gift, error) {
 	}
 	slices.SortFunc(out, func(a, b Gift) int { return cmp.Compare(a.Number, b.Number) })
 	return c.summary(), out, nil
-}
-
-func (c *collection) summary() Collection {
-	out := c.Collection
-	out.Left = c.left()
-	if c.profile != nil {
-		status := c.profile.ProfileStatus
-		out.Profile = &status
-	}
-	for _, p := range c.passes {
-		switch {
-		case p.Foreign || p.Wallet.IsZero() || p.TakenBack || p.Replaced:
-		case p.State == Done:
-			out.Given.Done++
-		case p.State == Failed:
-			out.Given.Failed++
-		default:
-			out.Given.Waiting++
-		}
-	}
-	return out
-}
-
-// left returns how many passes are neither held nor promised to a gift, a link or a sale.
-func (c *collection) left() int {
-	used, strangers, adopted := 0, 0, 0
-	for _, p := range c.passes {
-		switch {
-		case p.free && !p.Counted:
-			continue
-		case p.free: // its sale has reserved it
-		case p.taken:
-			strangers++
-		case !p.Foreign:
-			used++
-		}
-		if p.TakenBack {
-			used--
-		}
-	}
-	used += c.openLinks() + len(c.holds)
-	for _, sale := range c.sales {
-		if sale.Adopted {
-			adopted += sale.reserves()
-		} else {
-			used += sale.reserves()
-		}
-	}
-	if c.Supply > 0 { // the numbers that gifts found taken are usually those of an adopted sale
-		used += max(strangers, adopted)
-	}
-	return max(0, cmp.Or(int(c.Supply), maxGiven)-max(0, used))
-}
-
-// room fails unless the collection can have n more passes.
-func (c *collection) room(field string, n int) error {
-	if n == 0 {
-		return nil
-	}
-	if left := c.left(); n > left {
-		return fault.At("origin/shop/passes", fault.Conflict, field,
-			"not enough passes: %d wanted, %d left. Sales, open checkouts and open claim links count too", n, left)
-	}
-	return c.roomForRecords(n)
-}
-
-func (c *collection) roomForRecords(n int) error {
-	if max(len(c.passes), len(c.orders))+n > maxRecords {
-		return fault.New("origin/shop/passes", fault.Conflict,
-			"a collection remembers up to %d passes and orders, including cancelled ones: create another", maxRecords)
-	}
-	return nil
 }

@@ -17,10 +17,10 @@ type Ending struct {
 
 // Endings reads from the chain which passes expire within some time and are still with their buyers. It covers the orders
 // with an email address whose pass, or its collection, lasts at least so long. After an error, it has those that it has found.
-func (s *Service) Endings(ctx context.Context, within, lastsAtLeast time.Duration) (out []Ending, firstErr error) {
+func (s Holders) Endings(ctx context.Context, within, lastsAtLeast time.Duration) (out []Ending, firstErr error) {
 	for c, all := range s.expiring(int64(lastsAtLeast.Seconds())) {
 		for some := range slices.Chunk(all, renewalsPerRead) {
-			states, at, err := s.readCopies(ctx, c, some)
+			states, at, err := c.readCopies(ctx, some)
 			if err != nil {
 				firstErr = fault.Wrap("origin/shop/passes.Endings", err)
 				break
@@ -37,13 +37,13 @@ func (s *Service) Endings(ctx context.Context, within, lastsAtLeast time.Duratio
 }
 
 // expiring returns copies of the passes that Endings reads.
-func (s *Service) expiring(seconds int64) map[*collection][]pass {
+func (s Holders) expiring(seconds int64) map[*collection][]pass {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	out := map[*collection][]pass{}
 	for _, c := range s.collections {
 		for _, p := range c.passes {
-			isAtRest := p.State == Done && p.next() < 0 && !p.TakenBack && s.cfg.Payers[c.Chain] != nil
+			isAtRest := p.State == Done && p.next() < 0 && !p.TakenBack && c.payer != nil
 			if isAtRest && p.Lasts > 0 && max(p.Lasts, c.Lasts) >= seconds && p.order != nil && p.order.email() != "" {
 				out[c] = append(out[c], *p)
 			}
@@ -53,11 +53,11 @@ func (s *Service) expiring(seconds int64) map[*collection][]pass {
 }
 
 // readCopies reads some passes at a block that has their last transactions.
-func (s *Service) readCopies(ctx context.Context, c *collection, all []pass) ([]model.PassState, model.BlockRef, error) {
+func (c *collection) readCopies(ctx context.Context, all []pass) ([]model.PassState, model.BlockRef, error) {
 	var block uint64
 	tokens := make([]string, len(all))
 	for i, p := range all {
 		tokens[i], block = p.id(), max(block, p.Block)
 	}
-	return s.readFrom(ctx, c, block, tokens...)
+	return c.readFrom(ctx, block, tokens...)
 }

@@ -1,7 +1,6 @@
 package passes
 
 import (
-	"context"
 	"encoding/hex"
 	"strconv"
 	"strings"
@@ -11,7 +10,6 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/compat"
-	"github.com/streamgate/streamgate/origin/shop/sponsor"
 )
 
 const (
@@ -65,12 +63,12 @@ func (p Profile) tidy() (Profile, error) {
 }
 
 // checkProfile tidies a profile, and refuses an owner that could never spend a royalty.
-func (s *Service) checkProfile(p Profile) (Profile, error) {
+func (s Collections) checkProfile(p Profile) (Profile, error) {
 	p, err := p.tidy()
 	if err != nil || p.Owner.IsZero() {
 		return p, err
 	}
-	if err := s.CheckPayee(p.Owner); err != nil {
+	if err := Sales(s).CheckPayee(p.Owner); err != nil {
 		return p, fault.At("origin/shop/passes.Profile", fault.Invalid, "/owner", "%s", fault.Detail(err))
 	}
 	return p, nil
@@ -88,7 +86,7 @@ func (c *collection) wantedProfile() Profile {
 func (c *Collection) pageID() string { return hex.EncodeToString(c.Salt[:8]) }
 
 // pageOf returns the URL of a collection's videos; empty if the origin has no public address.
-func (s *Service) pageOf(c *collection) string {
+func (s *registry) pageOf(c *collection) string {
 	if s.cfg.PublicURL == "" {
 		return ""
 	}
@@ -108,7 +106,7 @@ func (p Profile) onChain(page string, version int) model.PassProfile {
 }
 
 // ByPage returns the collection whose metadata has a page id; NotFound if there is none.
-func (s *Service) ByPage(id string) (model.TokenRef, error) {
+func (s Collections) ByPage(id string) (model.TokenRef, error) {
 	if ref, ok := s.pages.Load(id); ok {
 		return ref.(model.TokenRef), nil
 	}
@@ -117,7 +115,7 @@ func (s *Service) ByPage(id string) (model.TokenRef, error) {
 
 // SetProfile changes the profile of a collection, and begins to write it to the chain. That is also done for an
 // unchanged profile, which retries a failure and has wallets read a new picture.
-func (s *Service) SetProfile(contract model.Address, p Profile) (Collection, error) {
+func (s Collections) SetProfile(contract model.Address, p Profile) (Collection, error) {
 	const op = "origin/shop/passes.SetProfile"
 	p, err := s.checkProfile(p)
 	if err != nil {
@@ -137,7 +135,7 @@ func (s *Service) SetProfile(contract model.Address, p Profile) (Collection, err
 }
 
 // PictureChanged has wallets read the picture of a collection again. It ignores contracts without a profile.
-func (s *Service) PictureChanged(contract model.Address) error {
+func (s Collections) PictureChanged(contract model.Address) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if c := s.collections[contract]; c != nil && c.profile != nil {
@@ -147,7 +145,7 @@ func (s *Service) PictureChanged(contract model.Address) error {
 }
 
 // rewriteProfile needs s.mu.
-func (s *Service) rewriteProfile(c *collection, p Profile) error {
+func (s *registry) rewriteProfile(c *collection, p Profile) error {
 	next := *c.profile
 	next.ProfileStatus = ProfileStatus{Profile: p, State: Waiting}
 	next.Version++
@@ -157,7 +155,7 @@ func (s *Service) rewriteProfile(c *collection, p Profile) error {
 
 // chooseContract decides whether a new collection is a clone with a profile. While a rollout can be undone it is not,
 // because the previous release could not deploy it.
-func (s *Service) chooseContract(c *collection, p Profile) error {
+func (s Collections) chooseContract(c *collection, p Profile) error {
 	if compat.Held() {
 		// The older contract puts its name into JSON as it is.
 		if p != (Profile{}) || strings.ContainsAny(c.Name, `"\`) {
@@ -170,29 +168,4 @@ func (s *Service) chooseContract(c *collection, p Profile) error {
 		c.profile.State = Waiting // the creation code has only the page
 	}
 	return nil
-}
-
-// writeProfile takes the wanted profile of a collection to the chain.
-func (s *Service) writeProfile(ctx context.Context, c *collection) result {
-	s.mu.Lock()
-	w, was := s.newWork(c), *c.profile
-	s.mu.Unlock()
-	job := sponsor.Job{Key: profileJob + "/" + c.Contract.String() + "/" + strconv.Itoa(was.Version), Chain: c.Chain}
-	_, err := s.cfg.Ledger.Pay(ctx, job, func(string) {}, func(log model.PaymentLog) error {
-		return w.payer.SetProfile(ctx, c.Contract, was.onChain(s.pageOf(c), was.Version), log)
-	})
-	if ctx.Err() != nil {
-		return blocked
-	}
-	next := was
-	next.State, next.Detail = w.after("profile", was.Detail, model.Outcome{}, err)
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if *c.profile != was || w.outdated() {
-		return advanced // it was changed or reopened meanwhile
-	}
-	if next == was || !s.stored(c, s.commit(c, &next)) || next.State.open() {
-		return idle
-	}
-	return advanced
 }

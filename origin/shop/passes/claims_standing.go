@@ -33,7 +33,7 @@ type sighting struct {
 
 // Standing tells what has become of the pass of a claimed link. If the chain cannot be read now, it returns what it last
 // knew.
-func (s *Service) Standing(ctx context.Context, secret string) Standing {
+func (s Claims) Standing(ctx context.Context, secret string) Standing {
 	s.mu.Lock()
 	l, err := s.linkOf(secret)
 	var p pass
@@ -41,7 +41,7 @@ func (s *Service) Standing(ctx context.Context, secret string) Standing {
 		p = *l.collection.passes[l.order.Number]
 	}
 	s.mu.Unlock()
-	if p.State != Done || s.cfg.Payers[l.collection.Chain] == nil {
+	if p.State != Done || l.collection.payer == nil {
 		return Standing{}
 	}
 	if p.Lasts == 0 && p.onPasskey() { // only the origin can change it
@@ -57,7 +57,7 @@ func (s *Service) Standing(ctx context.Context, secret string) Standing {
 }
 
 // sight reads a pass, unless too many reads are under way, and notes the result in the copy p and in its record.
-func (s *Service) sight(ctx context.Context, c *collection, p *pass) {
+func (s Claims) sight(ctx context.Context, c *collection, p *pass) {
 	select {
 	case s.standingReads <- struct{}{}:
 		defer func() { <-s.standingReads }()
@@ -66,7 +66,7 @@ func (s *Service) sight(ctx context.Context, c *collection, p *pass) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, standingTimeout)
 	defer cancel()
-	states, _, err := s.readFrom(ctx, c, p.Block, p.id())
+	states, _, err := c.readFrom(ctx, p.Block, p.id())
 	if err != nil {
 		return
 	}

@@ -46,11 +46,11 @@ func (s *sale) key() []byte {
 }
 
 // save stores all records or none. Needs s.mu.
-func (s *Service) save(c *collection, records ...record) error {
+func (s Collections) save(c *collection, records ...record) error {
 	return s.saveAll(map[*collection][]record{c: records})
 }
 
-func (s *Service) saveAll(all map[*collection][]record) error {
+func (s *registry) saveAll(all map[*collection][]record) error {
 	var keys, values [][]byte
 	for c, records := range all {
 		for _, r := range records {
@@ -72,12 +72,12 @@ func (s *Service) saveAll(all map[*collection][]record) error {
 }
 
 // commit stores new versions of records, and only then makes them the current ones. Needs s.mu.
-func (s *Service) commit(c *collection, records ...record) error {
+func (s *registry) commit(c *collection, records ...record) error {
 	return s.commitAll(map[*collection][]record{c: records})
 }
 
 // commitAll is commit for several collections.
-func (s *Service) commitAll(all map[*collection][]record) error {
+func (s *registry) commitAll(all map[*collection][]record) error {
 	if err := s.saveAll(all); err != nil {
 		return err
 	}
@@ -90,7 +90,7 @@ func (s *Service) commitAll(all map[*collection][]record) error {
 }
 
 // keep puts a record into memory. Pointers to its previous version stay valid, and see the new one.
-func (s *Service) keep(c *collection, r record) {
+func (s *registry) keep(c *collection, r record) {
 	switch r := r.(type) {
 	case *validity:
 		c.Lasts = r.Seconds
@@ -104,10 +104,10 @@ func (s *Service) keep(c *collection, r record) {
 		var buyer model.Hash
 		if was := c.orders[r.Key]; was != nil {
 			buyer = was.buyer()
-			delete(s.links, linkKey(s.secret(c, was)))
+			delete(s.links, linkKey(c.secret(was)))
 		}
 		r = put(c.orders, r.Key, r)
-		c.reserved[r.Number], s.links[linkKey(s.secret(c, r))] = r, link{c, r}
+		c.reserved[r.Number], s.links[linkKey(c.secret(r))] = r, link{c, r}
 		s.indexBuyer(link{c, r}, buyer)
 	case *pass:
 		r.order = c.reserved[r.Number]
@@ -130,7 +130,7 @@ func put[K comparable, V any](all map[K]*V, key K, v *V) *V {
 }
 
 // addGifts commits the minting of passes, each in its bucket. Needs s.mu.
-func (s *Service) addGifts(c *collection, all []*pass) error {
+func (s *registry) addGifts(c *collection, all []*pass) error {
 	var numbered []*pass
 	var others []record
 	for _, p := range all {
@@ -154,7 +154,7 @@ func (s *Service) addGifts(c *collection, all []*pass) error {
 }
 
 // loadRecord adds a row of Config.Records to its collection.
-func (s *Service) loadRecord(key, value []byte) (bool, error) {
+func (s *registry) loadRecord(key, value []byte) (bool, error) {
 	const op = "origin/shop/passes.loadRecord"
 	var at model.Address
 	if len(key) <= copy(at[:], key) {

@@ -18,7 +18,7 @@ var errTooLate = fault.At("origin/shop/passes", fault.Invalid, "/until", "want a
 
 // Renew begins to extend a pass by so many seconds, or by the collection's time if that is 0. An expired pass counts
 // from now. Renew returns the new expiry.
-func (s *Service) Renew(ctx context.Context, contract model.Address, number, seconds int64) (time.Time, error) {
+func (s Holders) Renew(ctx context.Context, contract model.Address, number, seconds int64) (time.Time, error) {
 	const op = "origin/shop/passes.Renew"
 	var until time.Time
 	err := s.request(ctx, contract, number, func(c *collection, p *pass, st model.PassState, now time.Time) (*pass, error) {
@@ -38,7 +38,7 @@ func (s *Service) Renew(ctx context.Context, contract model.Address, number, sec
 
 // RenewUntil begins to extend a pass to a time, unless it is valid that long already. So repeating it changes nothing. It
 // returns the expiry that the pass has or will have.
-func (s *Service) RenewUntil(ctx context.Context, contract model.Address, number int64, until time.Time) (time.Time, error) {
+func (s Holders) RenewUntil(ctx context.Context, contract model.Address, number int64, until time.Time) (time.Time, error) {
 	const op = "origin/shop/passes.RenewUntil"
 	expires := until.UTC().Truncate(time.Second)
 	err := s.request(ctx, contract, number, func(_ *collection, p *pass, st model.PassState, now time.Time) (*pass, error) {
@@ -60,45 +60,6 @@ func (s *Service) RenewUntil(ctx context.Context, contract model.Address, number
 	return expires, fault.Wrap(op, err)
 }
 
-// ExtendUnclaimed moves the end of an order's paid period to a later time, if its link is unused, and returns its token id
-// and that end. It returns zeros for any other order.
-func (s *Service) ExtendUnclaimed(contract model.Address, id string, until time.Time) (number int64, end time.Time, err error) {
-	const op = "origin/shop/passes.ExtendUnclaimed"
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	c, err := s.find(contract)
-	if err != nil {
-		return 0, end, err
-	}
-	was := s.orderNamed(c, id)
-	switch {
-	case was == nil || c.passes[was.Number] != nil:
-		return 0, end, nil
-	case was.Lasts == 0:
-		return 0, end, fault.At(op, fault.Conflict, "/order_id", "the order's pass does not expire, so it needs no renewal")
-	case time.Until(until) > maxLasts*time.Second:
-		return 0, end, errTooLate
-	}
-	// An order without a date lasts a whole period from its claim, which a renewal must not shorten.
-	end = cmp.Or(was.PaidUntil, time.Now().UTC().Truncate(time.Second).Add(time.Duration(was.Lasts)*time.Second))
-	if !until.After(end) {
-		return was.Number, end, nil
-	}
-	o := *was
-	o.PaidUntil = until.UTC().Truncate(time.Second)
-	o.Lasts = o.lasts()
-	return o.Number, o.PaidUntil, fault.Wrap(op, s.commit(c, &o))
-}
-
-// orderNamed is orderWith, but an email address that is no order's id stands for that buyer's order. Needs s.mu.
-func (s *Service) orderNamed(c *collection, id string) *order {
-	o := s.orderWith(c, id)
-	if theirs := s.ordersOf(c, id); o == nil && len(theirs) > 0 {
-		o = slices.MinFunc(theirs, c.compareOrders)
-	}
-	return o
-}
-
 // renewableFrom returns the time from which a renewal counts, or why the pass cannot be renewed.
 func (p *pass) renewableFrom(st model.PassState, now time.Time) (time.Time, error) {
 	const op = "origin/shop/passes"
@@ -117,27 +78,6 @@ func (p *pass) renewableFrom(st model.PassState, now time.Time) (time.Time, erro
 	return from, nil
 }
 
-// PassOfOrder returns the number of the pass that was claimed for an order, or by the buyer with an email address.
-func (s *Service) PassOfOrder(contract model.Address, id string) (int64, error) {
-	const op = "origin/shop/passes.PassOfOrder"
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	c, err := s.find(contract)
-	if err != nil {
-		return 0, fault.Wrap(op, err)
-	}
-	o := s.orderNamed(c, id)
-	switch {
-	case o == nil:
-		return 0, fault.At(op, fault.NotFound, "/order_id", "no such order")
-	case c.isCancelled(o):
-		return 0, fault.At(op, fault.Conflict, "/order_id", "the order is cancelled: give it a new pass instead")
-	case c.passes[o.Number] == nil:
-		return 0, fault.At(op, fault.Conflict, "/order_id", "the order's link is unused, so there is no pass to renew")
-	}
-	return o.Number, nil
-}
-
 // Renewal is a pass that a list has paid for.
 type Renewal struct {
 	Number    int64
@@ -153,7 +93,7 @@ type Renewed struct {
 // RenewList begins to extend the passes of a list; with dryRun it only says what it would do. Importing a list twice
 // is harmless: a date is absolute, and without one a list renews a pass once a day. After an error, some passes may
 // have been renewed.
-func (s *Service) RenewList(ctx context.Context, contract model.Address, all []Renewal, dryRun bool) ([]Renewed, error) {
+func (s Holders) RenewList(ctx context.Context, contract model.Address, all []Renewal, dryRun bool) ([]Renewed, error) {
 	const op = "origin/shop/passes.RenewList"
 	var out []Renewed
 	for some := range slices.Chunk(all, renewalsPerRead) {
@@ -165,7 +105,7 @@ func (s *Service) RenewList(ctx context.Context, contract model.Address, all []R
 		for i, r := range some {
 			ids[i] = strconv.FormatInt(r.Number, 10)
 		}
-		states, at, err := s.readFrom(ctx, c, 0, ids...)
+		states, at, err := c.readFrom(ctx, 0, ids...)
 		if err != nil {
 			return nil, fault.Wrap(op, err)
 		}
@@ -179,7 +119,7 @@ func (s *Service) RenewList(ctx context.Context, contract model.Address, all []R
 }
 
 // renewRead renews passes whose states have been read.
-func (s *Service) renewRead(c *collection, all []Renewal, states []model.PassState, now time.Time, dryRun bool) ([]Renewed, error) {
+func (s Holders) renewRead(c *collection, all []Renewal, states []model.PassState, now time.Time, dryRun bool) ([]Renewed, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	out := make([]Renewed, len(all))

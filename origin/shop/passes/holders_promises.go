@@ -45,7 +45,7 @@ type Promise struct {
 }
 
 // Promises lists the orders and gifts of a collection, and the sold passes that the origin has changed, in no order.
-func (s *Service) Promises(contract model.Address) []Promise {
+func (s Holders) Promises(contract model.Address) []Promise {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	c := s.collections[contract]
@@ -122,7 +122,7 @@ func SourceOfToken(id string) string {
 }
 
 // Read reads passes from the chain, at a block that is not older than the given one.
-func (s *Service) Read(ctx context.Context, contract model.Address, block uint64, ids []string) ([]model.PassState, error) {
+func (s Holders) Read(ctx context.Context, contract model.Address, block uint64, ids []string) ([]model.PassState, error) {
 	const op = "origin/shop/passes.Read"
 	c, err := s.deployed(contract)
 	if err != nil {
@@ -130,7 +130,7 @@ func (s *Service) Read(ctx context.Context, contract model.Address, block uint64
 	}
 	var all []model.PassState
 	for some := range slices.Chunk(ids, renewalsPerRead) {
-		states, _, err := s.readFrom(ctx, c, block, some...)
+		states, _, err := c.readFrom(ctx, block, some...)
 		if err != nil {
 			return all, fault.Wrap(op, err)
 		}

@@ -2,20 +2,15 @@ package passes
 
 import (
 	"cmp"
-	"context"
 	"fmt"
 	"strconv"
 	"strings"
 	"time"
 
-	"go.uber.org/zap"
-
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/internal/security/passkey"
-	"github.com/streamgate/streamgate/origin/account"
-	"github.com/streamgate/streamgate/origin/shop/sponsor"
 )
 
 const (
@@ -78,7 +73,7 @@ func moveNonce(c *collection, p *pass, issued int64) string {
 }
 
 // Move begins to move the pass of a claimed link. It keeps its id, expiry and order. Repeating it changes nothing.
-func (s *Service) Move(secret string, m Move) error {
+func (s Claims) Move(secret string, m Move) error {
 	const op = "origin/shop/passes.Move"
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -112,7 +107,7 @@ func (s *Service) Move(secret string, m Move) error {
 }
 
 // startMove commits a move, which uses up a replacement link. Needs s.mu.
-func (s *Service) startMove(c *collection, o order, to Recipient) (err error) {
+func (s Claims) startMove(c *collection, o order, to Recipient) (err error) {
 	p := c.passes[o.Number]
 	if err := c.checkResale(o.Number, to); err != nil {
 		return err
@@ -128,51 +123,3 @@ func (s *Service) startMove(c *collection, o order, to Recipient) (err error) {
 	defer s.notify()
 	return s.commit(c, &o, p)
 }
-
-// Replace ends the link of an order, and returns a new one. If the pass was claimed, whoever uses the new link gets
-// it from the lost passkey or wallet, which works until then.
-func (s *Service) Replace(contract model.Address, by account.Maker, id string) (Order, error) {
-	const op = "origin/shop/passes.Replace"
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	c, err := s.usable(contract)
-	if err != nil {
-		return Order{}, fault.Wrap(op, err)
-	}
-	o, known, err := s.orderFor(c, id, map[int64]bool{})
-	switch state := s.view(c, &o).State; {
-	case err != nil:
-	case !known:
-		err = fault.At(op, fault.NotFound, "/order_id", "no such order")
-	case state == OrderClaimed || state == OrderOpen:
-		o.Maker, o.Replacing, o.Generation = by, c.passes[o.Number] != nil, o.Generation+1
-		o.Withheld = true
-		err = s.commit(c, &o)
-	default:
-		err = fault.New(op, fault.Conflict, "the order is %s, so its link cannot be replaced", state)
-	}
-	if err != nil {
-		return Order{}, fault.Wrap(op, err)
-	}
-	return s.view(c, &o), nil
-}
-
-// deployFactory puts the factory of passkey accounts on a chain. Our nodes need none, but anybody else who checks
-// such a login does, including watchers of older releases.
-func (s *Service) deployFactory(ctx context.Context, chain model.ChainID) result {
-	payer, job := s.cfg.Payers[chain], sponsor.Job{Key: fmt.Sprintf("%s/%d", factoryJob, chain), Chain: chain}
-	_, err := s.cfg.Ledger.Pay(ctx, job, func(string) {}, func(log model.PaymentLog) error {
-		return payer.Deploy(ctx, model.Hash{}, payer.FactoryCode(), log)
-	})
-	if err != nil {
-		s.cfg.Log.Warn("factory of passkey accounts not deployed yet", zap.Uint64("chain", uint64(chain)),
-			zap.String("reason", fault.Public(err)))
-		return idle
-	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.factories[chain] = Done
-	return advanced
-}
-
-const factoryJob = "passkeys"

@@ -1,0 +1,141 @@
+package passes
+
+import (
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/binary"
+	"fmt"
+	"sync"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
+)
+
+// registry has all records in memory, for the subjects of a Service. They share its lock, because one write can cover an
+// order, its pass and the supply, and a recovery several collections.
+type registry struct {
+	cfg           Config
+	startedAt     time.Time
+	sharedTurns   map[model.ChainID]turn // for deploying a contract that a chain's collections share
+	standingReads chan struct{}          // has a value for each read of Standing
+	made          sync.Map               // has each collection as a model.TokenRef, for readers that must not wait for a write
+	pages         sync.Map               // the same by page id, for those with a profile
+
+	mu          sync.Mutex // guards what follows, and the order of writes
+	collections map[model.Address]*collection
+	factories   map[model.ChainID]State       // of passkey accounts, on the chains that need one
+	links       map[model.Hash]link           // by linkKey
+	buyers      map[model.Hash][]link         // by order.buyer
+	freeWaiting map[model.ChainID]int         // about how many free passes are on their way
+	queues      map[model.ChainID][]time.Time // when the claims that wait for a transaction were made, in order
+	changed     chan struct{}                 // closed and replaced when there is new work, or some is done
+	stepped     chan struct{}                 // the same, but only when some is done
+}
+
+// collection is a Collection with its records.
+type collection struct {
+	Collection
+	key   []byte // Config.Key
+	payer Payer  // nil if the operator has stopped paying on its chain
+
+	passes   map[int64]*pass
+	numbered int64 // the passes from 1 to this are in Config.Store
+	orders   map[model.Hash]*order
+	reserved map[int64]*order    // by their token ids
+	paid     map[int64]paidTerms // of the orders that were paid by card
+	holds    map[string]bool     // the ids of orders that somebody is paying for
+	sales    map[model.Address]*sale
+	busy     map[int64]bool // passes that a worker has
+	reorgs   int            // how often one of its steps was reopened
+	saleNews int            // how often a sale was ended, or seen deployed
+	batches  batching
+	roles    roleState
+	profile  *profile // nil for the contract of releases up to 0.4
+
+	pastTurn turn              // guards past, instead of registry.mu
+	past     model.PassHistory // zero until it is read
+}
+
+func (cfg Config) newCollection(c Collection) *collection {
+	return &collection{Collection: c, key: cfg.Key, payer: cfg.Payers[c.Chain], passes: map[int64]*pass{}, orders: map[model.Hash]*order{},
+		reserved: map[int64]*order{}, sales: map[model.Address]*sale{}, busy: map[int64]bool{}, pastTurn: newTurn(),
+		paid: map[int64]paidTerms{}, holds: map[string]bool{}}
+}
+
+// index makes a collection known to the readers that take no lock.
+func (s *registry) index(c *collection) {
+	ref := model.TokenRef{Chain: c.Chain, Contract: c.Contract}
+	s.made.Store(ref, nil)
+	if c.profile != nil {
+		s.pages.Store(c.pageID(), ref)
+	}
+}
+
+// find needs s.mu.
+func (s *registry) find(contract model.Address) (*collection, error) {
+	if c := s.collections[contract]; c != nil {
+		return c, nil
+	}
+	return nil, fault.New("origin/shop/passes", fault.NotFound,
+		"this origin did not deploy a collection at %s", evm.Checksum(contract))
+}
+
+// usable finds a collection for which transactions can be sent. Needs s.mu.
+func (s *registry) usable(contract model.Address) (*collection, error) {
+	const op = "origin/shop/passes"
+	c, err := s.find(contract)
+	switch {
+	case err != nil:
+		return nil, err
+	case c.State == Failed:
+		return nil, fault.New(op, fault.Conflict,
+			"the contract could not be deployed (%s): choose Try again in the studio, or run streamgate passes retry %s",
+			c.Detail, evm.Checksum(contract))
+	case c.payer == nil:
+		return nil, errNoPayer(c)
+	}
+	return c, nil
+}
+
+func errNoPayer(c *collection) error {
+	return fault.New("origin/shop/passes", fault.Conflict, "the operator no longer pays for passes on chain %d", c.Chain)
+}
+
+// deployed finds a usable collection that is on the chain.
+func (s *registry) deployed(contract model.Address) (*collection, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c, err := s.usable(contract)
+	if err == nil && c.State != Done {
+		return nil, fault.New("origin/shop/passes", fault.Conflict, "the pass is not on the chain yet: try again soon")
+	}
+	return c, err
+}
+
+// notify wakes the workers. Needs s.mu.
+func (s *registry) notify() {
+	close(s.changed)
+	s.changed = make(chan struct{})
+}
+
+// derive returns a secret value for a purpose in a collection.
+func (c *collection) derive(purpose string, of ...any) (out model.Hash) {
+	mac := hmac.New(sha256.New, c.key)
+	fmt.Fprintln(mac, append([]any{c.Contract, purpose}, of...)...)
+	mac.Sum(out[:0])
+	return out
+}
+
+// deriveNumber returns the first unused token id for an order or a wallet, and marks it as used. Needs s.mu.
+func (c *collection) deriveNumber(of fmt.Stringer, used map[int64]bool) int64 {
+	for attempt := 0; ; attempt++ { // at most maxRecords are in use
+		h := c.derive("token", of.String(), attempt)
+		n := firstDerived + int64(binary.BigEndian.Uint64(h[:])%(9*firstDerived))
+		if c.passes[n] == nil && c.reserved[n] == nil && !used[n] {
+			used[n] = true
+			return n
+		}
+	}
+}
