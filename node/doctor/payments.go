@@ -29,6 +29,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/internal/model/paystatus"
 	"github.com/streamgate/streamgate/internal/textfile"
+	"github.com/streamgate/streamgate/origin/shop/paymonitor"
 )
 
 const (
@@ -86,21 +87,21 @@ func checkBalance(s paystatus.Status, readErr error) []cli.Finding {
 		return []cli.Finding{bad(what, "check that a provider in chains[].rpc can be reached from here",
 			"%s cannot be read: %s", s.Account, fault.Detail(readErr))}
 	}
-	return findingsOf(what, s.CheckBalance(time.Now()), s.Account+" has "+s.DescribeBalance())
+	return findingsOf(what, paymonitor.Rules{Status: s}.CheckBalance(time.Now()), s.Account+" has "+s.DescribeBalance())
 }
 
 // checkSpending checks what a running origin has reported.
 func checkSpending(s paystatus.Status) []cli.Finding {
 	now := time.Now()
-	warnings := append(s.CheckBudget(), s.CheckLinks(0)...)
+	warnings := append(paymonitor.Rules{Status: s}.CheckBudget(), paymonitor.Rules{Status: s}.CheckLinks(0)...)
 	budget := findingsOf(fmt.Sprintf("daily limit on %d", s.Chain), warnings, s.DescribeBudget())
-	return append(budget, findingsOf(paymentsOn(s.Chain), s.CheckWaits(now), "waiting: "+s.DescribeWaits(now))...)
+	return append(budget, findingsOf(paymentsOn(s.Chain), paymonitor.Rules{Status: s}.CheckWaits(now), "waiting: "+s.DescribeWaits(now))...)
 }
 
 // checkRoles checks the roles that a running origin has read. configured is the account of the key in the file.
 func checkRoles(s paystatus.Status, configured string) []cli.Finding {
 	what := fmt.Sprintf("roles on %d", s.Chain)
-	warnings := s.CheckRoles()
+	warnings := paymonitor.Rules{Status: s}.CheckRoles()
 	switch {
 	case s.Account != configured:
 		return []cli.Finding{warn(what, "restart the origin once the new key has its roles (docs/runbooks/change-paying-key.md)",

@@ -57,7 +57,7 @@ var importRules = map[string][]string{
 	"node/parent": {"internal", "node"},
 	"node/demo":   {"chain", "internal", "node/demo/fakestripe", "node/demo/film", "node/demo/mailbox"},
 	"node/doctor": {"actors/admin/trust", "chain", "cluster/admission", "cluster/membership", "edge/listener", "internal",
-		"origin/shop/mail/relay", "origin/media", "origin/store", "origin/transfer/replica"},
+		"origin/shop/mail/relay", "origin/shop/paymonitor", "origin/media", "origin/store", "origin/transfer/replica"},
 	"node/replay":   {"chain", "internal"},
 	"node/migrate":  {"internal", "origin"},
 	"node/restore":  {"actors/admin/trust", "internal", "origin"},

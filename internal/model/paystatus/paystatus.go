@@ -1,6 +1,5 @@
-// Package paystatus describes how the operator's payments are doing on a chain, and decides what people are warned
-// of. The API, the command line, the studio, the log and doctor all show these warnings. The alerts in
-// deploy/monitoring/alerts.yaml use the same thresholds. The package reads no chain and no clock.
+// Package paystatus describes how the operator's payments are doing on a chain, as the API sends it and the command line
+// prints it. origin/shop/paymonitor decides what people are warned of.
 package paystatus
 
 import (

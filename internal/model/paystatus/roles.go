@@ -1,9 +1,6 @@
 package paystatus
 
-import (
-	"fmt"
-	"strings"
-)
+import "fmt"
 
 // The codes of the warnings about roles. Only the operator gets them: in the log, in /readyz and from doctor.
 const (
@@ -43,25 +40,4 @@ func (l Lack) String() string {
 		text += fmt.Sprintf(" and %d more", l.Collections-1)
 	}
 	return text
-}
-
-// CheckRoles warns of roles that the paying key or the second admin lacks.
-func (s Status) CheckRoles() (out []Warning) {
-	r := s.Roles
-	if r.Key.Collections > 0 {
-		out = append(out, Warning{Code: RolesMissing, Urgent: true,
-			Says: fmt.Sprintf("the paying key %s lacks roles in %s: the steps that need them fail", s.Account, r.Key),
-			Fix: fmt.Sprintf("run streamgate contract add-key %s with the earlier key or the second admin "+
-				"(docs/runbooks/change-paying-key.md)", s.Account)})
-	}
-	switch {
-	case r.Admin == "":
-	case strings.EqualFold(r.Admin, s.Account):
-		out = append(out, Warning{Code: AdminMissing, Says: "origin.claims.admin is the paying key itself",
-			Fix: "name an account whose key is on no server"})
-	case r.NoAdmin.Collections > 0:
-		out = append(out, Warning{Code: AdminMissing, Says: fmt.Sprintf("%s is not yet an admin of %s", r.Admin, r.NoAdmin),
-			Fix: "remove the cause, and the origin adds it by itself"})
-	}
-	return out
 }

@@ -28,7 +28,7 @@ func (s Status) DescribeWaits(now time.Time) string {
 	if s.Waiting == 0 {
 		return "nothing"
 	}
-	return fmt.Sprintf("%s, including %s; %s", count(s.Waiting, "step"), count(s.Burns, "burn"), s.Oldest.Describe(now))
+	return fmt.Sprintf("%s, including %s; %s", Count(s.Waiting, "step"), Count(s.Burns, "burn"), s.Oldest.Describe(now))
 }
 
 func (s Status) money(w Wei) string { return Money(w.Coins(), s.Chain) }
@@ -51,15 +51,15 @@ func (w Wait) Describe(now time.Time) string {
 func Rough(d time.Duration) string {
 	switch {
 	case d < 2*time.Minute:
-		return count(int(d/time.Second), "second")
+		return Count(int(d/time.Second), "second")
 	case d < 2*time.Hour:
-		return count(int(d/time.Minute), "minute")
+		return Count(int(d/time.Minute), "minute")
 	}
-	return count(int(d/time.Hour), "hour")
+	return Count(int(d/time.Hour), "hour")
 }
 
-// passesFor says how many passes some coins pay for.
-func (f Funds) passesFor(coins float64) string {
+// PassesFor says how many passes some coins pay for.
+func (f Funds) PassesFor(coins float64) string {
 	if f.PassCost.Coins() == 0 {
 		return "any number of passes" // the chain has no fees
 	}
@@ -73,7 +73,8 @@ func (f Funds) passesFor(coins float64) string {
 	}
 }
 
-func count(n int, noun string) string {
+// Count writes a number with its noun.
+func Count(n int, noun string) string {
 	if n == 1 {
 		return "1 " + noun
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/internal/model/paystatus"
+	"github.com/streamgate/streamgate/origin/shop/paymonitor"
 )
 
 // Payments reports on the operator's account, its budget and the waiting transactions. It asks no provider.
@@ -17,7 +18,7 @@ type Payments struct{ *registry }
 func (s Payments) Status() (out paystatus.Report) {
 	for _, chain := range s.cfg.Chains {
 		status := s.onChain(chain)
-		status.Warnings = status.Check(time.Now())
+		status.Warnings = paymonitor.Rules{Status: status}.Check(time.Now())
 		out.Chains = append(out.Chains, status)
 	}
 	return out
@@ -126,7 +127,8 @@ func (s Payments) LinksWarning(contract model.Address, planned ...NewOrder) stri
 		return ""
 	}
 
-	if found := s.onChain(chain).CheckLinks(more); len(found) > 0 {
+	rules := paymonitor.Rules{Status: s.onChain(chain)}
+	if found := rules.CheckLinks(more); len(found) > 0 {
 		return found[0].Says + ". Ask the operator to " + found[0].Fix
 	}
 	return ""

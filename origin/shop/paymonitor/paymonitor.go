@@ -1,6 +1,6 @@
 // Package paymonitor tells the operator how the payments for passes are doing: in metrics, in the log, among the
 // warnings of /readyz, and on the admin port. It never makes a node unready, because an origin without money still
-// serves everybody who has a pass. What counts as trouble is decided in internal/model/paystatus.
+// serves everybody who has a pass. What counts as trouble is decided in rules.go.
 package paymonitor
 
 import (
@@ -89,7 +89,7 @@ func (m *Monitor) report() paystatus.Report {
 	for i := range report.Chains {
 		s := &report.Chains[i]
 		s.Roles = m.source.Roles(s.Chain)
-		s.Warnings = append(s.Warnings, s.CheckRoles()...)
+		s.Warnings = append(s.Warnings, Rules{*s}.CheckRoles()...)
 	}
 	return report
 }
