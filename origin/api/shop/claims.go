@@ -155,12 +155,12 @@ func (s *Handlers) sendClaim(w http.ResponseWriter, r *http.Request, in linkRequ
 		return err
 	}
 	out := claimBody{Pass: c.Name, Chain: c.Chain, Contract: evm.Checksum(c.Contract), Token: o.Token,
-		Free: o.Free, Lasts: o.Lasts, State: o.State, Videos: []CourseVideo{}, NoResale: o.NoResale}
+		Free: o.Source == passes.FromSale, Lasts: o.Lasts, State: o.State, Videos: []CourseVideo{}, NoResale: o.NoResale}
 	if in.Picture {
 		out.Picture, _ = s.Labels.Picture(c.Contract) // the page works without one
 	}
 	switch {
-	case o.Cancelled:
+	case o.IsCancelled():
 		out.State = passes.OrderCancelled
 	case o.State == passes.OrderOpen && !s.backsLink(o.Maker):
 		out.State = passes.OrderEnded

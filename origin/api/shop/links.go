@@ -28,8 +28,7 @@ type orderBody struct {
 }
 
 func (s *Handlers) orderOf(o passes.Order) orderBody {
-	notBurnt := o.State == passes.OrderCancelling || o.State == passes.OrderFailed
-	return orderBody{o, o.Cancelled && notBurnt && !o.Wallet.IsZero(), s.mailStatus(o)}
+	return orderBody{o, o.Phase == passes.PhaseBurning || o.Phase == passes.PhaseNotBurnt, s.mailStatus(o)}
 }
 
 func (s *Handlers) mailStatus(o passes.Order) *mail.Status {

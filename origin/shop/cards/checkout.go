@@ -231,11 +231,11 @@ func (s *Service) passOrderFor(ctx context.Context, t signedOrder, now time.Time
 
 // outlasts reports whether a pass makes a purchase pointless.
 func (s *Service) outlasts(ctx context.Context, held passes.Order, t signedOrder, now time.Time) bool {
-	isUpgrade := held.Lasts != 0 && (held.Free || (t.Every == "" && (t.Lasts == 0 || t.Lasts > held.Lasts)))
-	if isUpgrade || held.State == passes.OrderFailed {
+	isUpgrade := held.Lasts != 0 && (held.Source == passes.FromSale || (t.Every == "" && (t.Lasts == 0 || t.Lasts > held.Lasts)))
+	if isUpgrade || held.Phase == passes.PhaseNotMinted {
 		return false
 	}
 	standing := s.cfg.Passes.Claims.Standing(ctx, held.Secret)
-	isOnItsWay := held.State == passes.OrderClaiming
+	isOnItsWay := held.IsArriving()
 	return !standing.Gone && (held.Lasts == 0 || isOnItsWay || standing.EndsAt.Sub(now) > buyAgainWithin)
 }

@@ -138,9 +138,9 @@ func (s *Service) progressOf(ctx context.Context, o *order) progress {
 		return progress{hasFailed: true, detail: "the member has paid again, but the pass was taken back"}
 	case pass.IsCancelled():
 		return progress{isDone: true}
-	case pass.State == passes.OrderFailed:
+	case pass.Phase == passes.PhaseNotMinted:
 		return progress{hasFailed: true, detail: pass.Detail}
-	case pass.State == passes.OrderClaiming || pass.Renewing:
+	case pass.IsArriving() || pass.Renewing:
 		return progress{detail: pass.Detail}
 	case needsRenewal:
 		return s.renew(ctx, o, pass)

@@ -177,7 +177,7 @@ func (st *settlement) fulfil() error {
 	st.followSoon(o.ID)
 
 	pass, exists := st.cfg.Passes.Orders.With(o.Contract, o.PassOrder)
-	if exists && pass.State != passes.OrderFailed {
+	if exists && pass.Phase != passes.PhaseNotMinted {
 		return st.sendLink(pass)
 	}
 	c, err := st.cfg.Passes.Collections.Get(o.Contract)

@@ -33,7 +33,7 @@ func (d *Directory) CSV(matches []Match, q Query) []byte {
 			}
 			text := textfile.LaterCell
 			cells := []string{textfile.Cell(c.Name), text(c.Email), text(h.Name), h.State, utc(h.EndsAt), utc(watched), text(video),
-				utc(h.Since), h.Source, text(h.Order), wallet, text(h.Token), h.Contract, c.ID}
+				utc(h.Since), string(h.Source), text(h.Order), wallet, text(h.Token), h.Contract, c.ID}
 			out = append(out, strings.Join(cells, ",")+"\r\n"...)
 		}
 	}

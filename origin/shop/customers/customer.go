@@ -36,16 +36,16 @@ func newPass(ref model.TokenRef, name string) *Pass {
 // Holding is a pass that somebody has, had or is owed.
 type Holding struct {
 	*Pass
-	Token   string       `json:"token_id"`
-	State   string       `json:"state"`
-	Reason  string       `json:"reason,omitempty"` // why it has ended
-	Detail  string       `json:"detail,omitempty"`
-	Source  string       `json:"source,omitempty"`
-	Order   string       `json:"order_id,omitempty"`
-	Wallet  model.Wallet `json:"wallet,omitzero"`
-	Passkey bool         `json:"passkey,omitempty"`
-	Since   time.Time    `json:"since,omitzero"`
-	EndsAt  time.Time    `json:"ends_at,omitzero"`
+	Token   string        `json:"token_id"`
+	State   string        `json:"state"`
+	Reason  string        `json:"reason,omitempty"` // why it has ended
+	Detail  string        `json:"detail,omitempty"`
+	Source  passes.Source `json:"source,omitempty"`
+	Order   string        `json:"order_id,omitempty"`
+	Wallet  model.Wallet  `json:"wallet,omitzero"`
+	Passkey bool          `json:"passkey,omitempty"`
+	Since   time.Time     `json:"since,omitzero"`
+	EndsAt  time.Time     `json:"ends_at,omitzero"`
 
 	order  *passes.Promise // nil unless it was ordered
 	former []model.Wallet

@@ -42,9 +42,7 @@ func (recovery) key() []byte { return []byte{recoveryRow} }
 // isRecoverable reports whether the pass of an order may follow its buyer's mailbox. Needs s.mu.
 func (l link) isRecoverable() bool {
 	c, o := l.collection, l.order
-	p := c.passes[o.Number]
-	return c.RecoveryByMail && c.payer != nil && !o.Withheld && !o.Replacing && !c.isCancelled(o) &&
-		p != nil && p.State == Done && p.onPasskey() && p.moving().IsZero()
+	return c.RecoveryByMail && c.payer != nil && !o.Withheld && c.statusOf(o).Phase == PhaseHeld && c.passes[o.Number].onPasskey()
 }
 
 func (l link) recoveryToken(issued time.Time) string {

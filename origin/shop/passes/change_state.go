@@ -11,13 +11,13 @@ import (
 // whoever has it, and a reorg can reorder transactions. So a change goes by what its transactions did, and by what it
 // reads, never by what it meant them to do.
 
-// phase is how far an unfinished change is. A renewal is always checking.
-type phase int
+// changePhase is how far an unfinished change is. A renewal is always checking.
+type changePhase int
 
 const (
-	checking phase = iota // nobody has seen the holder with the pass yet
-	burning               // the holder had the pass, and its expiry is saved
-	minting               // the pass is burnt, and is minted again if it has a recipient
+	checking changePhase = iota // nobody has seen the holder with the pass yet
+	burning                     // the holder had the pass, and its expiry is saved
+	minting                     // the pass is burnt, and is minted again if it has a recipient
 )
 
 const (

@@ -52,7 +52,7 @@ type change struct {
 	ByList  bool         // an imported list has asked for the renewal
 
 	// See change_state.go for the rest.
-	Phase  phase
+	Phase  changePhase
 	Round  int          // how often the pass has had to be burnt again
 	Holder model.Wallet // whose pass is burnt in a later round
 	Owed   model.Wallet // a stranger whose pass a burn took, and who gets it back

@@ -102,7 +102,7 @@ func (s Checkouts) checkMintable(c *collection) error {
 // hasFailedToMint reports whether the contract has refused the pass of a paid order, which still wants it.
 func (c *collection) hasFailedToMint() bool {
 	for number := range c.paid {
-		if p := c.passes[number]; p != nil && p.State == Failed && !c.isCancelled(p.order) {
+		if o := c.reserved[number]; o != nil && c.statusOf(o).Phase == PhaseNotMinted {
 			return true
 		}
 	}
@@ -169,7 +169,7 @@ func (s Checkouts) Fulfil(contract model.Address, paid Paid) (Order, error) {
 	case err != nil:
 	case !known:
 		err = s.addPaid(c, o, paid)
-	case p != nil && p.State == Failed && !c.isCancelled(&o):
+	case c.statusOf(&o).Phase == PhaseNotMinted:
 		again := *p
 		again.State, again.Detail, again.AskedAt = Waiting, "", time.Now().UTC()
 		err = s.commit(c, &again)

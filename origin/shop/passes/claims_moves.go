@@ -85,7 +85,7 @@ func (s Claims) Move(secret string, m Move) error {
 	if p != nil && cmp.Or(p.moving(), p.owner()) == m.To.Wallet {
 		return nil
 	}
-	if p == nil || p.State != Done || !p.onPasskey() || !p.moving().IsZero() || o.Replacing {
+	if c.statusOf(o).Phase != PhaseHeld || !p.onPasskey() {
 		return fault.New(op, fault.Conflict, "the pass is not on a passkey")
 	}
 	_, at, _ := strings.Cut(m.Nonce, "@")

@@ -21,17 +21,13 @@ type Holder struct {
 	Wallet  model.Wallet `json:"wallet"`
 	Name    string       `json:"name,omitempty"`
 	Passkey bool         `json:"passkey,omitempty"` // the wallet is the account of one
-	// Source is gift, link or sale; empty if the origin does not know who minted the pass.
-	Source string `json:"source,omitempty"`
-	Order  string `json:"order_id,omitempty"`
+	Source  Source       `json:"source,omitempty"`
+	Order   string       `json:"order_id,omitempty"`
 	// State is arriving, failed, held, expired, renewing, taking_back or gone.
 	State   string    `json:"state"`
 	Detail  string    `json:"detail,omitempty"` // why its last transaction waits or failed
 	Expires time.Time `json:"expires_at,omitzero"`
 }
-
-// Held is the state of a Holder whose pass is valid, and has nothing under way.
-const Held = "held"
 
 // Of lists the passes that the origin knows of, with those of a watcher's index, in no order. Who has them
 // may be out of date until Refresh.
@@ -42,42 +38,34 @@ func (s Holders) Of(contract model.Address, indexed []model.Holding) ([]Holder, 
 	if err != nil {
 		return nil, err
 	}
+
 	all := map[string]Holder{}
 	for _, p := range c.passes {
-		if !p.Wallet.IsZero() && !p.TakenBack && (!p.taken || len(p.Changes) > 0) {
-			all[p.id()] = p.holder()
+		if h := holderOf(p, time.Now()); h.State != "" && p.isListed() {
+			all[h.Token] = h
 		}
 	}
 	for _, held := range indexed {
-		h := all[held.Token]
-		h.Token, h.Wallet, h.State = held.Token, held.Wallet, cmp.Or(h.State, Held)
+		h := cmp.Or(all[held.Token], Holder{Token: held.Token, Source: SourceOfToken(held.Token), State: Held})
+		h.Wallet = held.Wallet
 		all[held.Token] = h
 	}
-	out := slices.Collect(maps.Values(all))
-	for i, h := range out {
-		out[i].Source = cmp.Or(SourceOfToken(h.Token), h.Source)
-	}
-	return out, nil
+	return slices.Collect(maps.Values(all)), nil
 }
 
-func (p *pass) holder() Holder {
-	h := Holder{Token: p.id(), Wallet: p.owner(), Passkey: p.onPasskey(), State: Held, Detail: p.last().Detail}
-	if p.order != nil {
-		h.Source, h.Order = "link", p.order.ID
-	} else if p.given() {
-		h.Source = "gift"
-	}
-	switch {
-	case p.leaving():
-		h.State = TakingBack
-	case p.State.open():
-		h.State, h.Detail = Arriving, p.Detail
-	case p.State == Failed && !p.taken:
-		h.State, h.Detail = NotArrived, p.Detail
-	case !p.moving().IsZero():
-		h.State = Arriving
-	case p.next() >= 0:
+// isListed is false for a gift whose number a stranger had, unless the origin has changed that stranger's pass.
+func (p *pass) isListed() bool { return !p.taken || len(p.Changes) > 0 }
+
+func holderOf(p *pass, now time.Time) Holder {
+	status := statusOf(p.order, p, now)
+	h := Holder{Token: p.id(), Wallet: status.Holder, Passkey: p.onPasskey(), Source: status.Source,
+		State: phaseNames[status.Phase].holder, Detail: status.Detail}
+
+	if h.State == Held && status.Renewing {
 		h.State = "renewing"
+	}
+	if p.order != nil {
+		h.Order = p.order.ID
 	}
 	return h
 }

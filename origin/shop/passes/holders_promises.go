@@ -1,7 +1,6 @@
 package passes
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"strconv"
@@ -9,15 +8,6 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-)
-
-// More states of a Promise, besides Held.
-const (
-	Unclaimed  = "unclaimed"
-	Arriving   = "arriving"
-	NotArrived = "failed"
-	TakingBack = "taking_back"
-	Ended      = "ended"
 )
 
 // Promise is a pass that the origin has given or owes to somebody, as its records have it. The holder may have passed it
@@ -28,7 +18,7 @@ type Promise struct {
 	// Former are the wallets from which the origin has moved the pass.
 	Former  []model.Wallet
 	Passkey bool
-	Source  string // gift, link, card or sale
+	Source  Source
 	State   string
 	Reason  string // why it has Ended: cancelled, link_ended or taken_back
 	Detail  string // why its last transaction waits or failed
@@ -54,71 +44,48 @@ func (s Holders) Promises(contract model.Address) []Promise {
 	}
 	all := make([]Promise, 0, max(len(c.orders), len(c.passes)))
 	for _, o := range c.orders {
-		all = append(all, c.promiseOf(o))
+		all = append(all, promiseOf(o, c.passes[o.Number], time.Now()))
 	}
 	for _, p := range c.passes {
-		if p.order == nil && !p.Wallet.IsZero() && (!p.taken || len(p.Changes) > 0) {
-			all = append(all, p.promise())
+		if p.order == nil && !p.Wallet.IsZero() && p.isListed() {
+			all = append(all, promiseOf(nil, p, time.Now()))
 		}
 	}
 	return all
 }
 
-func (p *pass) promise() Promise {
-	h := p.holder()
-	r := Promise{Token: h.Token, Wallet: h.Wallet, Passkey: h.Passkey, Source: cmp.Or(h.Source, SourceOfToken(h.Token)), State: h.State,
-		Detail: h.Detail, Since: p.AskedAt, Block: p.Block}
-	if p.seen.block == p.Block {
-		r.Expires = p.seen.Expires
+// promiseOf takes the arguments of statusOf.
+func promiseOf(o *order, p *pass, now time.Time) Promise {
+	status := statusOf(o, p, now)
+	names := phaseNames[status.Phase]
+	r := Promise{State: names.promise, Reason: names.reason, Source: status.Source, Wallet: status.Holder,
+		Expires: status.Expires, Permanent: status.Permanent}
+	if r.State != Ended { // then Reason says why
+		r.Detail = status.Detail
 	}
-	for _, ch := range p.Changes {
-		if ch.State == Done {
-			r.Expires = later(r.Expires, ch.Expires)
+
+	if p == nil {
+		r.Token = strconv.FormatInt(o.Number, 10)
+		r.PaidUntil = o.PaidUntil
+	} else {
+		r.Token = p.id()
+		r.Passkey = p.onPasskey()
+		r.Since = p.AskedAt
+		r.Block = p.Block
+		if !p.MovedTo.IsZero() {
+			r.Former = append([]model.Wallet{p.Wallet}, p.Former...)
 		}
 	}
-	r.Permanent = p.Lasts == 0 && p.given() && r.Expires.IsZero()
-	if !p.MovedTo.IsZero() {
-		r.Former = append([]model.Wallet{p.Wallet}, p.Former...)
-	}
-	switch {
-	case p.TakenBack:
-		r.State, r.Reason = Ended, "taken_back"
-	case h.State == "renewing":
-		r.State = Held
+
+	if o != nil {
+		r.Ordered = true
+		r.Since = o.CreatedAt
+		r.Name, r.Email = o.Name, o.email()
+		if r.Source != FromSale { // the origin made that id up
+			r.Order = o.ID
+		}
 	}
 	return r
-}
-
-// promiseOf needs s.mu.
-func (c *collection) promiseOf(o *order) Promise {
-	r, p := Promise{Token: strconv.FormatInt(o.Number, 10), State: Unclaimed, PaidUntil: o.PaidUntil}, c.passes[o.Number]
-	if p != nil {
-		r = p.promise()
-		r.Permanent = r.Permanent && o.Lasts == 0 && o.PaidUntil.IsZero()
-	}
-	r.Ordered, r.Source, r.Since = true, "link", o.CreatedAt
-	r.Order, r.Name, r.Email = o.ID, o.Name, o.email()
-	if _, isPaid := c.paid[o.Number]; isPaid {
-		r.Source = "card"
-	}
-	if !o.Sale.IsZero() {
-		r.Source, r.Order = "sale", "" // the origin made its id up
-	}
-	switch {
-	case p == nil && (o.Ended || c.hasLapsed(o)):
-		r.State, r.Reason = Ended, "link_ended"
-	case p != nil && p.Wallet.IsZero(), o.Cancelled && (p.TakenBack || p.last().Kept):
-		r.State, r.Reason, r.Detail = Ended, "cancelled", ""
-	}
-	return r
-}
-
-// SourceOfToken returns "sale" for the ids that sales made here mint, and otherwise nothing.
-func SourceOfToken(id string) string {
-	if n, err := strconv.Atoi(id); err == nil && n > saleRange && n/saleRange <= maxSales {
-		return "sale"
-	}
-	return ""
 }
 
 // Read reads passes from the chain, at a block that is not older than the given one.

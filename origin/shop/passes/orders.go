@@ -40,22 +40,9 @@ type order struct {
 	// sends the new link there, that mailbox gets neither the link nor the pass.
 	Withheld    bool      `json:"withheld,omitempty"`
 	RecoveredAt time.Time `json:"recovered_at,omitzero"` // when its pass last followed the mailbox
+
+	byCard bool // it has paidTerms
 }
-
-// OrderState is how far an order is.
-type OrderState string
-
-// The states of an order.
-const (
-	OrderOpen       OrderState = "open"
-	OrderEnded      OrderState = "ended" // its link was revoked or has lapsed; asking again gives a working one
-	OrderClaiming   OrderState = "claiming"
-	OrderClaimed    OrderState = "claimed"
-	OrderFailed     OrderState = "failed" // the contract refused to mint or to burn
-	OrderCancelling OrderState = "cancelling"
-	OrderCancelled  OrderState = "cancelled"
-	OrderKept       OrderState = "kept" // cancelled, but somebody else has the pass
-)
 
 // Order is a claim link and what became of it.
 type Order struct {
@@ -70,71 +57,43 @@ type Order struct {
 	Lasts     int64        `json:"lasts_seconds,omitempty"`
 	CreatedAt time.Time    `json:"created_at"`
 
-	Contract   model.Address `json:"-"`
-	Withheld   bool          `json:"-"` // its link was replaced, and not sent by email
-	Cancelled  bool          `json:"-"` // or its pass is taken back
-	Free       bool          `json:"-"` // a viewer has ordered it from a free sale
-	NoResale   bool          `json:"-"` // its pass stays on passkeys
-	Replaced   bool          `json:"-"` // its first link is not the present one
-	Renewing   bool          `json:"-"`
-	NotRenewed bool          `json:"-"` // its last renewal failed
-	Passkey    Credential    `json:"-"` // zero unless the pass is on one
-	MoveNonce  string        `json:"-"`
-	NotMoved   bool          `json:"-"` // its last move failed
-	Secret     string        `json:"-"` // of its link
-	Maker      account.Maker `json:"-"`
+	Status    `json:"-"`    // which State translates
+	Contract  model.Address `json:"-"`
+	Withheld  bool          `json:"-"` // its link was replaced, and not sent by email
+	NoResale  bool          `json:"-"` // its pass stays on passkeys
+	Replaced  bool          `json:"-"` // its first link is not the present one
+	Passkey   Credential    `json:"-"` // zero unless the pass is on one
+	MoveNonce string        `json:"-"`
+	Secret    string        `json:"-"` // of its link
+	Maker     account.Maker `json:"-"`
 	// Wait is about how long it will take until the pass arrives; 0 if nobody knows. Only Look sets it.
 	Wait time.Duration `json:"-"`
 	// EarlierPasskey is one that the person of an open order has claimed with before. Only Look sets it.
 	EarlierPasskey Credential `json:"-"`
 }
 
-// IsCancelled reports whether the order is cancelled, or its pass is taken back.
-func (o Order) IsCancelled() bool { return o.Cancelled || o.State == OrderCancelled }
-
 // view describes an order. Needs s.mu.
 func (c *collection) view(o *order) Order {
-	out := Order{ID: o.ID, Name: o.Name, Email: o.email(), Token: strconv.FormatInt(o.Number, 10), Lasts: o.lasts(),
-		CreatedAt: o.CreatedAt, Secret: c.secret(o), Maker: o.Maker, Free: !o.Sale.IsZero(), Contract: c.Contract, Withheld: o.Withheld,
-		NoResale: c.paid[o.Number].NoResale, Replaced: o.Generation > 1}
-	p := c.passes[o.Number]
-	if p == nil {
+	status := c.statusOf(o)
+	out := Order{Status: status, State: phaseNames[status.Phase].order, Detail: status.Detail, Wallet: cmp.Or(status.MovingTo, status.Holder),
+		ID: o.ID, Name: o.Name, Email: o.email(), CreatedAt: o.CreatedAt, Maker: o.Maker,
+		Contract: c.Contract, Token: strconv.FormatInt(o.Number, 10), Lasts: o.Lasts, NoResale: c.paid[o.Number].NoResale,
+		Secret: c.secret(o), Withheld: o.Withheld, Replaced: o.Generation > 1}
+
+	if p := c.passes[o.Number]; p == nil {
 		out.PaidUntil = o.PaidUntil
-	} else {
-		out.Lasts = o.Lasts
-		out.Cancelled = o.Cancelled || p.leaving()
-		out.Wallet, out.Detail = cmp.Or(p.moving(), p.owner()), cmp.Or(p.last().Detail, p.Detail)
-		out.NotMoved = p.last().Kind == move && p.last().State == Failed
-		out.NotRenewed = p.last().Kind == renewal && p.last().State == Failed
-		out.Renewing = slices.ContainsFunc(p.Changes, func(ch change) bool { return ch.Kind == renewal && ch.State.open() })
-		if p.onPasskey() {
-			out.Passkey, out.MoveNonce = o.credential(p), moveNonce(c, p, time.Now().Unix())
-		}
-	}
-	switch {
-	case p == nil && o.Ended:
-		out.State = OrderEnded
-	case c.hasLapsed(o):
-		out.State, out.Detail = OrderEnded, "the time that was paid for ended before the link was used"
-	case p == nil:
-		out.State = OrderOpen
-	case p.TakenBack || p.Wallet.IsZero():
-		out.State, out.Detail = OrderCancelled, ""
-	case p.leaving():
-		out.State = OrderCancelling
-	case o.Cancelled && (p.last().Kept || p.last().Kind != takeBack):
-		out.State = OrderKept
-	case o.Cancelled || p.State == Failed:
-		out.State = OrderFailed
-	case p.State.open() || !p.moving().IsZero():
-		out.State = OrderClaiming
-	case o.Replacing:
-		out.State = OrderOpen
-	default:
-		out.State = OrderClaimed
+		out.Lasts = o.lasts()
+	} else if p.onPasskey() {
+		out.Passkey = o.credential(p)
+		out.MoveNonce = moveNonce(c, p, time.Now().Unix())
 	}
 	return out
 }
+
+// statusOf needs s.mu.
+func (c *collection) statusOf(o *order) Status { return statusOf(o, c.passes[o.Number], time.Now()) }
+
+func (c *collection) isCancelled(o *order) bool { return c.statusOf(o).IsCancelled() }
 
 // orderFor returns a copy of the order with an id, or a new one. Needs s.mu.
 func (c *collection) orderFor(id string, used map[int64]bool) (o order, known bool, err error) {
@@ -214,7 +173,9 @@ func (s *registry) await(ctx context.Context, l link) Order {
 		s.mu.Lock()
 		out, stepped := l.collection.view(l.order), s.stepped
 		s.mu.Unlock()
-		if out.State != OrderClaiming && out.State != OrderCancelling || ctx.Err() != nil {
+
+		isUnderWay := out.IsArriving() || out.Phase == PhaseBurning
+		if !isUnderWay || ctx.Err() != nil {
 			return out
 		}
 		select {

@@ -126,9 +126,3 @@ func (c *collection) compareOrders(a, b *order) int {
 	}
 	return cmp.Or(rank(a)-rank(b), a.CreatedAt.Compare(b.CreatedAt))
 }
-
-// isCancelled reports whether an order is cancelled, or its pass is taken back.
-func (c *collection) isCancelled(o *order) bool {
-	p := c.passes[o.Number]
-	return o.Cancelled || (p != nil && p.leaving())
-}

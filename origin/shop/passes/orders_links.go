@@ -127,13 +127,16 @@ func (c *collection) setTerms(o *order, n NewOrder, known bool) (changed bool) {
 
 // hasLapsed reports whether the paid period of an order ended before it was claimed.
 func (c *collection) hasLapsed(o *order) bool {
-	return c.passes[o.Number] == nil && !o.PaidUntil.IsZero() && !o.PaidUntil.After(time.Now())
+	return c.passes[o.Number] == nil && o.isOverAt(time.Now())
 }
+
+// isOverAt reports whether the order has a paid period that has ended.
+func (o *order) isOverAt(now time.Time) bool { return !o.PaidUntil.IsZero() && !o.PaidUntil.After(now) }
 
 // setAside returns the records that keep a cancelled order under a key that no id leads to. The id then names only the
 // new order, so a second refund takes back the right pass, in older releases too. Needs s.mu.
 func (c *collection) setAside(o order) ([]record, error) {
-	if c.view(&o).State == OrderFailed {
+	if c.statusOf(&o).Phase == PhaseNotBurnt {
 		return nil, fault.New("origin/shop/passes", fault.Conflict,
 			"the earlier pass of this order could not be taken back: cancel the order again first")
 	}

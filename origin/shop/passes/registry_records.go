@@ -13,7 +13,7 @@ import (
 )
 
 // Config.Records has what an older release would misread in Config.Store. A key is the address of the collection,
-// one of these kinds, and an id. Orders sort before the passes that refer to them.
+// one of these kinds, and an id. Paid terms sort before their orders, and those before their passes.
 const (
 	validityRow = 'c'
 	profileRow  = 'd'
@@ -106,6 +106,7 @@ func (s *registry) keep(c *collection, r record) {
 			buyer = was.buyer()
 			delete(s.links, linkKey(c.secret(was)))
 		}
+		_, r.byCard = c.paid[r.Number]
 		r = put(c.orders, r.Key, r)
 		c.reserved[r.Number], s.links[linkKey(c.secret(r))] = r, link{c, r}
 		s.indexBuyer(link{c, r}, buyer)

@@ -71,7 +71,7 @@ func (a *attempt) awaitPayment(ctx context.Context) (event, error) {
 }
 
 // job returns the Ledger's job for a phase of the present round.
-func (a *attempt) job(at phase) sponsor.Job {
+func (a *attempt) job(at changePhase) sponsor.Job {
 	ch := &a.state
 	job := sponsor.Job{Key: jobKey(a.c.Contract, a.p.Number) + "/" + strconv.Itoa(ch.Seq), Chain: a.c.Chain}
 	job.Free = a.p.free && ch.Kind == move // anybody can get a free pass, and move it again and again

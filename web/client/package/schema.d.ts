@@ -5467,7 +5467,7 @@ export interface components {
              * @description Missing if the origin does not know who minted it.
              * @enum {string}
              */
-            source?: "gift" | "link" | "sale";
+            source?: "gift" | "link" | "sale" | "card";
             order_id?: string;
             /** @enum {string} */
             state: "arriving" | "failed" | "held" | "expired" | "renewing" | "taking_back" | "gone";

@@ -7,15 +7,16 @@
 package apiv1
 
 import (
+	reflect "reflect"
+	sync "sync"
+	unsafe "unsafe"
+
 	_ "google.golang.org/genproto/googleapis/api/annotations"
 	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 	emptypb "google.golang.org/protobuf/types/known/emptypb"
 	fieldmaskpb "google.golang.org/protobuf/types/known/fieldmaskpb"
 	timestamppb "google.golang.org/protobuf/types/known/timestamppb"
-	reflect "reflect"
-	sync "sync"
-	unsafe "unsafe"
 )
 
 const (
@@ -660,14 +661,14 @@ var File_streamgate_api_v1_pass_holder_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_pass_holder_proto_rawDesc = "" +
 	"\n" +
-	"#streamgate/api/v1/pass_holder.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xd1\x03\n" +
+	"#streamgate/api/v1/pass_holder.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xd6\x03\n" +
 	"\n" +
 	"PassHolder\x12\x19\n" +
 	"\btoken_id\x18\x01 \x01(\tR\atokenId\x12%\n" +
 	"\x06wallet\x18\x02 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\x06wallet\x12\x17\n" +
-	"\x04name\x18\x03 \x01(\tH\x00R\x04name\x88\x01\x01\x121\n" +
-	"\x06source\x18\x04 \x01(\tB\x14\x8a\xe7\x18\x10\x12\x0egift link saleH\x01R\x06source\x88\x01\x01\x12\x1e\n" +
+	"\x04name\x18\x03 \x01(\tH\x00R\x04name\x88\x01\x01\x126\n" +
+	"\x06source\x18\x04 \x01(\tB\x19\x8a\xe7\x18\x15\x12\x13gift link sale cardH\x01R\x06source\x88\x01\x01\x12\x1e\n" +
 	"\border_id\x18\x05 \x01(\tH\x02R\aorderId\x88\x01\x01\x12R\n" +
 	"\x05state\x18\x06 \x01(\tB<\x8a\xe7\x188\x126arriving failed held expired renewing taking_back goneR\x05state\x12\x1b\n" +
 	"\x06detail\x18\a \x01(\tH\x03R\x06detail\x88\x01\x01\x12>\n" +

@@ -89,7 +89,9 @@ export function HolderLine({
   const who = h.name || short(h.wallet);
   const lasts = pass.collection?.lasts_seconds ?? 30 * secondsPerDay;
   const exists = pass.collection && h.state !== 'gone' && h.state !== 'taking_back';
-  const source = h.source && { gift: t('Gift'), sale: t('From a sale'), link: h.order_id || t('Claim link') }[h.source];
+  const source =
+    h.source &&
+    { gift: t('Gift'), sale: t('From a sale'), card: t('Paid by card'), link: h.order_id || t('Claim link') }[h.source];
   const action = (label: string, what: typeof asked): JSX.Element => (
     <button
       type="button"

@@ -1,0 +1,1 @@
+export{t as CustomerPage}from"./page-D4e17iKd.js";
