@@ -35,7 +35,7 @@ func (r *role) buildCards(outbox *mail.Outbox) (err error) {
 		return nil
 	}
 	o := r.Conf.Origin
-	cfg := cards.Config{DB: r.rows, Passes: r.passes, Secrets: r.cardKeys.secrets, Key: r.cardKeys.signing,
+	cfg := cards.Config{Store: r.rows.Bucket("cards"), Passes: r.passes, Secrets: r.cardKeys.secrets, Key: r.cardKeys.signing,
 		APIURL: o.Cards.URL(), PollInterval: o.Cards.Poll(), PublicURL: strings.TrimSuffix(o.PublicURL, "/"),
 		IsTestChain: chains.IsTest, Tell: r.stream.events.Append, Log: r.Log.Named("cards")}
 	if outbox != nil {

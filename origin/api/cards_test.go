@@ -42,7 +42,7 @@ func (w *origin) cards(db *kv.DB, collections *passes.Service) *cards.Service {
 	w.t.Cleanup(server.Close)
 	secrets, err := crypt.NewSealer(bytes.Repeat([]byte{1}, 32), "stripe")
 	must(w.t, err)
-	s, err := cards.Open(cards.Config{DB: db, Passes: collections, Secrets: secrets, Key: []byte("key"), APIURL: server.URL,
+	s, err := cards.Open(cards.Config{Store: db.Bucket("cards"), Passes: collections, Secrets: secrets, Key: []byte("key"), APIURL: server.URL,
 		PublicURL: "https://localhost", PollInterval: time.Hour, IsTestChain: func(id model.ChainID) bool { return id == 31337 },
 		Tell: w.events.Append, Log: zap.NewNop()})
 	must(w.t, err)

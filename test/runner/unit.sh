@@ -7,7 +7,7 @@ cd "$(dirname "$0")/../.."
 transcoding='origin/(leaks|ingest/precheck|media/(encode|pack|probe|remux)|workers/worker)$'
 concurrent='(actors|cluster|edge)/|(internal/(storage/kv|process/lifecycle)|origin/(catalog|events/(event|webhook)))$'
 # These also run without the race detector, because it needs cgo, which selects other code for signatures.
-money='(origin/shop/(cards|customers|mail|passes|paymonitor|sponsor)|chain/(payer|login/sig))(/|$)'
+money='(origin/shop|chain/(payer|login/sig))(/|$)'
 
 set=$1
 shift

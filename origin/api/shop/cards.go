@@ -70,13 +70,6 @@ func (s *Handlers) disconnectCards(w http.ResponseWriter, r *http.Request) error
 	return rest.NoContent(w, nil)
 }
 
-// reviewMembers has the subscription of a pass ended that was just taken back.
-func (s *Handlers) reviewMembers() {
-	if s.Cards != nil {
-		s.Cards.ReviewMembers()
-	}
-}
-
 // listCardOrders answers GET /v1/card_orders?pass=&state=&token_id=.
 func (s *Handlers) listCardOrders(w http.ResponseWriter, r *http.Request) error {
 	query := r.URL.Query()

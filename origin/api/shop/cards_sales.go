@@ -62,9 +62,6 @@ func (s *Handlers) sellByCard(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	terms := cards.Terms{Price: price, Every: in.Every, Lasts: in.Lasts, Tax: in.Tax, NoResale: in.NoResale, PromotionCodes: in.PromotionCodes}
-	if in.Every == "" {
-		terms.Lasts = cmp.Or(in.Lasts, c.Lasts)
-	}
 	if _, hasPasskeys := s.Cluster.PasskeyDomain(); in.NoResale && !hasPasskeys {
 		return fault.At(op, fault.Conflict, "/no_resale", "it sells only to passkeys, which do not work here: see 'streamgate doctor'")
 	}

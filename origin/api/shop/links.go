@@ -112,7 +112,6 @@ func (s *Handlers) cancelClaimLink(w http.ResponseWriter, r *http.Request) error
 	if err != nil {
 		return err
 	}
-	s.reviewMembers()
 	notePass(r, contract, "token_id", o.Token)
 	return rest.Send(w, http.StatusOK, s.orderOf(o))
 }

@@ -109,7 +109,7 @@ func (s *Handlers) renewPass(w http.ResponseWriter, r *http.Request) error {
 	case in.Until.IsZero():
 		expires, err = s.Passes.Holders.Renew(r.Context(), contract, number, in.Lasts)
 	default:
-		expires, err = s.Passes.Holders.RenewUntil(r.Context(), contract, number, in.Until)
+		expires, _, err = s.Passes.Holders.RenewUntil(r.Context(), contract, number, in.Until)
 	}
 	if err != nil {
 		return err
@@ -145,6 +145,5 @@ func (s *Handlers) takeBackPass(w http.ResponseWriter, r *http.Request) error {
 	if err := s.Passes.Holders.TakeBack(r.Context(), contract, number, from); err != nil {
 		return err
 	}
-	s.reviewMembers()
 	return rest.Send(w, http.StatusAccepted, struct{}{})
 }

@@ -53,7 +53,7 @@ func (s *Service) openAccount(row []byte) (*account, error) {
 		return nil, err
 	}
 	secret, err := s.cfg.Secrets.Open(a.SealedWebhookSecret, aboutWebhook)
-	a.api, a.webhookSecret = stripe.New(s.cfg.APIURL, string(key)), string(secret)
+	a.api, a.webhookSecret = stripe.New(s.cfg.APIURL, string(key), s.cfg.Transport), string(secret)
 	return &a, err
 }
 
@@ -106,7 +106,7 @@ func (s *Service) Connect(ctx context.Context, key string, force bool) error {
 	case s.cfg.PublicURL == "":
 		return fault.New(op, fault.Conflict, "buyers cannot return from Stripe until the operator sets origin.public_url")
 	}
-	next := account{Account: Account{Live: live, ConnectedAt: time.Now().UTC().Truncate(time.Second)}, api: stripe.New(s.cfg.APIURL, key)}
+	next := account{Account: Account{Live: live, ConnectedAt: time.Now().UTC().Truncate(time.Second)}, api: stripe.New(s.cfg.APIURL, key, s.cfg.Transport)}
 	if err := next.api.CheckReads(ctx); err != nil {
 		return fault.Wrap(op, err)
 	}
@@ -139,11 +139,9 @@ func (s *Service) Connect(ctx context.Context, key string, force bool) error {
 		return err
 	}
 	s.account, s.lastError = &next, ""
-	for _, t := range s.triggers {
-		t.nextAt = time.Time{} // they may have waited for a key that works
-	}
-	wake(s.wakePoll)
-	wake(s.wakeWorker)
+	s.connects++
+	s.pollNow.Wake()
+	s.settler.Wake()
 	return nil
 }
 
@@ -183,7 +181,11 @@ func (s *Service) leave(ctx context.Context, was account, force bool) error {
 			len(paying))
 	}
 	for _, o := range members {
-		if err := s.edit(ctx, o.ID, func(o *order) { o.Subscription.State = model.MembershipEnded }); err != nil {
+		err := s.edit(ctx, o.ID, func(o *order) error {
+			o.Subscription.State = model.MembershipEnded
+			return nil
+		})
+		if err != nil {
 			return err
 		}
 	}
@@ -218,7 +220,7 @@ func (s *Service) Disconnect(ctx context.Context, force bool) error {
 			return err
 		}
 	}
-	if err := s.rows.Delete([]byte(accountRow)); err != nil {
+	if err := s.cfg.Store.Delete([]byte(accountRow)); err != nil {
 		return fault.Wrap(op, err)
 	}
 	s.account, s.lastError = nil, ""

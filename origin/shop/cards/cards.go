@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/rand"
 	"encoding/json"
+	"net/http"
 	"slices"
 	"strings"
 	"sync"
@@ -15,10 +16,17 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/origin/shop/cards/stripe"
+	"github.com/streamgate/streamgate/origin/shop/due"
 	"github.com/streamgate/streamgate/origin/shop/passes"
+	"github.com/streamgate/streamgate/origin/shop/quota"
 )
+
+// Store has the rows of the bucket "cards"; a *kv.Bucket is one.
+type Store interface {
+	passes.Store
+	Delete(key []byte) error
+}
 
 // Sealer encrypts Stripe's secrets; *crypt.Sealer implements it.
 type Sealer interface {
@@ -26,14 +34,15 @@ type Sealer interface {
 	Open(sealed []byte, about string) ([]byte, error)
 }
 
-// Config configures a Service. All fields but PublicURL and SendLink are required.
+// Config configures a Service. All fields but Transport, PublicURL and SendLink are required.
 type Config struct {
-	DB           *kv.DB
+	Store        Store
 	Passes       *passes.Service
 	Secrets      Sealer
-	Key          []byte // signs sessions and buyers' secrets; it must never change
-	APIURL       string // of Stripe
-	PublicURL    string // of the origin, without a slash at the end; nothing is sold without one
+	Key          []byte            // signs sessions and buyers' secrets; it must never change
+	APIURL       string            // of Stripe
+	Transport    http.RoundTripper // to Stripe; nil for the network
+	PublicURL    string            // of the origin, without a slash at the end; nothing is sold without one
 	PollInterval time.Duration
 	IsTestChain  func(model.ChainID) bool
 	Tell         func(context.Context, ...model.Event) error // ignores an event whose key it has seen
@@ -44,12 +53,16 @@ type Config struct {
 // Service sells passes by card. Safe for concurrent use.
 type Service struct {
 	cfg       Config
-	rows      *kv.Bucket
 	startedAt time.Time
-	// Each has a value if its goroutine has new work.
-	wakeWorker, wakePoll, wakeReview chan struct{}
-	hasPolled                        atomic.Bool   // the first poll has ended, with any result
-	caughtUp                         chan struct{} // closes when what that has found has been tried
+	attempts  quota.Counter // the unpaid checkouts, by network address
+
+	settler      *due.Scheduler[string] // of the triggers
+	follower     *due.Scheduler[string] // of the pending orders
+	changes      sync.Map               // has each passes.Change that the follower has yet to see
+	pollNow      due.Signal
+	hasPolled    atomic.Bool   // the first poll has ended, with any result
+	caughtUp     chan struct{} // closes when what that has found has been tried
+	noteCaughtUp func()        // closes that, once
 
 	changing sync.Mutex         // held while the account or the sales change, which includes calls to Stripe
 	closing  singleflight.Group // of earlier checkouts, by order
@@ -65,7 +78,8 @@ type Service struct {
 	triggers  map[string]*trigger
 	seen      map[string]time.Time     // the events that have become triggers, and when Stripe made them
 	busy      map[string]chan struct{} // the sessions that are locked; each is closed at the unlock
-	attempts  map[string][]attempt     // the recent unpaid checkouts, by network address
+	holds     map[string]hold          // the open checkouts that this process has started, by order
+	connects  int                      // how often a key was connected
 	polledAt  time.Time
 	lastError string // of a call to Stripe, until one works
 }
@@ -88,22 +102,41 @@ const (
 // Open reads the account, the sales and the orders. The caller must run the Service.
 func Open(cfg Config) (*Service, error) {
 	const op = "origin/shop/cards.Open"
-	if cfg.DB == nil || cfg.Passes == nil || cfg.Secrets == nil || len(cfg.Key) == 0 || cfg.APIURL == "" || cfg.PollInterval <= 0 ||
+	if cfg.Store == nil || cfg.Passes == nil || cfg.Secrets == nil || len(cfg.Key) == 0 || cfg.APIURL == "" || cfg.PollInterval <= 0 ||
 		cfg.IsTestChain == nil || cfg.Tell == nil || cfg.Log == nil {
 		return nil, fault.New(op, fault.Invalid, "a field of Config is missing")
 	}
-	s := &Service{cfg: cfg, rows: cfg.DB.Bucket("cards"), startedAt: time.Now(), caughtUp: make(chan struct{}),
-		wakeWorker: make(chan struct{}, 1), wakePoll: make(chan struct{}, 1), wakeReview: make(chan struct{}, 1),
+
+	s := &Service{cfg: cfg, startedAt: time.Now(), caughtUp: make(chan struct{}),
+		pollNow: due.NewSignal(), attempts: quota.Counter{Window: checkoutTime},
 		sales: map[string]Sale{}, orders: map[string]order{}, byRef: map[string]string{}, byPass: map[string][]string{}, byToken: map[tokenRef]string{},
 		pending: map[string]*waiting{}, triggers: map[string]*trigger{}, seen: map[string]time.Time{},
-		busy: map[string]chan struct{}{}, attempts: map[string][]attempt{}}
-	err := s.rows.Scan(nil, nil, func(key, value []byte) (bool, error) {
+		busy: map[string]chan struct{}{}, holds: map[string]hold{}}
+	s.noteCaughtUp = sync.OnceFunc(func() { close(s.caughtUp) })
+	s.settler = due.New(due.Config[string]{Tasks: s.triggerTasks, Width: atOnce, Retry: due.Backoff{Min: minPause, Max: maxPause}})
+	s.follower = due.New(due.Config[string]{Tasks: s.orderTasks, Width: atOnce, Retry: due.Backoff{Min: minPause, Max: time.Minute}})
+	cfg.Passes.Checkouts.OnChange(s.noteChange)
+
+	err := s.cfg.Store.Scan(nil, nil, func(key, value []byte) (bool, error) {
 		if err := s.load(string(key), value); err != nil {
 			return false, fault.New(op, fault.Corrupt, "row %s: %w", key, err)
 		}
 		return true, nil
 	})
 	return s, fault.Wrap(op, err)
+}
+
+// Run follows payments until ctx ends.
+func (s *Service) Run(ctx context.Context) error {
+	every := s.cfg.PollInterval
+
+	var all sync.WaitGroup
+	all.Go(func() { s.settler.Run(ctx) })
+	all.Go(func() { s.follower.Run(ctx) })
+	all.Go(func() { due.Repeat(ctx, due.Backoff{Min: minPause, Max: every}, s.pollNow, s.pollIfConnected) })
+	all.Go(func() { due.Repeat(ctx, due.Backoff{Min: every, Max: every}, nil, s.review) })
+	all.Wait()
+	return nil
 }
 
 func (s *Service) load(key string, value []byte) (err error) {
@@ -131,7 +164,7 @@ func (s *Service) load(key string, value []byte) (err error) {
 func (s *Service) put(key string, value any) error {
 	raw, err := json.Marshal(value)
 	if err == nil {
-		err = s.rows.Put([]byte(key), raw)
+		err = s.cfg.Store.Put([]byte(key), raw)
 	}
 	return fault.Wrap("origin/shop/cards.put", err)
 }
@@ -165,12 +198,18 @@ func (s *Service) keep(o order) {
 	if o.Token != "" {
 		s.byToken[tokenRef{o.Contract, o.Token}] = o.PassOrder
 	}
+
+	if h, isOpen := s.holds[o.ID]; isOpen && o.State != Unpaid {
+		s.attempts.Release(h.client)
+		delete(s.holds, o.ID)
+	}
 	switch {
 	case !o.isPending():
 		delete(s.pending, o.ID)
 	case s.pending[o.ID] == nil:
-		s.pending[o.ID] = &waiting{}
+		s.pending[o.ID] = &waiting{news: 1}
 	}
+	s.follower.Wake()
 }
 
 // abandon forgets the order of a session, unless somebody has paid for it.
@@ -181,12 +220,13 @@ func (s *Service) abandon(session string) error {
 	if !found || o.State != Unpaid {
 		return nil
 	}
-	if err := s.rows.Delete([]byte(orderRows + o.ID)); err != nil {
+	if err := s.cfg.Store.Delete([]byte(orderRows + o.ID)); err != nil {
 		return fault.Wrap("origin/shop/cards.abandon", err)
 	}
 	delete(s.orders, o.ID)
 	delete(s.byRef, session)
 	delete(s.pending, o.ID)
+	delete(s.holds, o.ID)
 	s.cfg.Passes.Checkouts.Release(o.Contract, o.ID)
 	return nil
 }
@@ -240,10 +280,3 @@ func (s *Service) now() time.Time {
 
 // newID returns an id with 100 random bits.
 func newID(prefix string) string { return prefix + strings.ToLower(rand.Text()[:20]) }
-
-func wake(c chan struct{}) {
-	select {
-	case c <- struct{}{}:
-	default:
-	}
-}

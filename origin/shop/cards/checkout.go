@@ -97,7 +97,7 @@ func (s *Service) Checkout(ctx context.Context, n NewCheckout) (Checkout, error)
 	if err := s.admit(n.Client, t, min(c.Left, s.cfg.Passes.Checkouts.Affordable(c.Chain))); err != nil {
 		return Checkout{}, err
 	}
-	defer s.started(n.Client, t.Order)
+	defer s.dropUnlessOpen(t.Order)
 	if t.PassOrder, err = s.passOrderFor(ctx, t, a.api.Now()); err != nil {
 		return Checkout{}, fault.Wrap(op, err)
 	}

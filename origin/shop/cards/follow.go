@@ -3,19 +3,19 @@ package cards
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strconv"
 	"time"
 
 	"go.uber.org/zap"
-	"golang.org/x/sync/errgroup"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/shop/due"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
 const (
-	followEvery = 500 * time.Millisecond
 	// overdueAfter is how long a paid order may wait for its pass before it counts as unfulfilled.
 	overdueAfter = 10 * time.Minute
 	// settleAgainEvery is how often an unfulfilled order is read from Stripe and tried again.
@@ -24,103 +24,148 @@ const (
 	atOnce = 4
 )
 
-// backoff is a pause that doubles.
-type backoff struct {
-	pause  time.Duration
-	nextAt time.Time
-}
-
-func (b *backoff) extend(least, most time.Duration) {
-	b.pause = min(max(2*b.pause, least), most)
-	b.nextAt = time.Now().Add(b.pause)
-}
-
-// waiting is what is in memory about a pending order.
+// waiting is what is in memory about a pending order. Service.mu guards it.
 type waiting struct {
-	backoff             // of its buyer's reads while it is unpaid, and then of follow
-	settledAt time.Time // when follow last had it settled
+	reads     due.Pause // of its buyer, while it is unpaid
+	settledAt time.Time
+	news      int // counts the changes of the order and its pass
+	followed  int // how many of those follow has dealt with
 }
 
-// followSoon ends the pause of an order.
+// followSoon has an order that is being settled followed afterwards.
 func (s *Service) followSoon(id string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.pending[id] != nil {
-		s.pending[id] = &waiting{settledAt: time.Now()}
+	if w := s.pending[id]; w != nil {
+		w.settledAt = time.Now()
+		w.news++
+		s.follower.Wake()
 	}
 }
 
-// followOrders sees the pending orders through, until ctx ends.
-func (s *Service) followOrders(ctx context.Context) {
-	for tick := time.Tick(followEvery); ; {
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick:
-		}
-		owed, toSettle := s.duePending()
-		if err := s.addTriggers(toSettle...); err != nil {
-			s.noteResult(ctx, "orders", err)
-		}
-		var all errgroup.Group
-		all.SetLimit(atOnce)
-		for _, o := range owed {
-			all.Go(func() error { return s.follow(ctx, o) })
-		}
-		if err := all.Wait(); err != nil && ctx.Err() == nil {
-			s.cfg.Log.Error("state of an order not stored", zap.Error(err))
-		}
-	}
+// noteChange must not take s.mu, whose holder may be waiting for the lock of passes.
+func (s *Service) noteChange(ch passes.Change) {
+	s.changes.Store(ch, nil)
+	s.follower.Wake()
 }
 
-// duePending returns the orders whose passes to look at, and triggers for expired checkouts and unfulfilled orders.
-func (s *Service) duePending() (owed []order, toSettle []string) {
+// takeChanges marks the pending orders whose passes have changed. It returns triggers for the members who must not be
+// charged again.
+func (s *Service) takeChanges() (triggers []string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+
+	for key := range s.changes.Range {
+		s.changes.Delete(key)
+		ch := key.(passes.Change)
+		passOrder := cmp.Or(s.byToken[tokenRef{ch.Contract, strconv.FormatInt(ch.Number, 10)}], ch.ID)
+
+		for _, id := range s.byPass[passOrder] {
+			if w := s.pending[id]; w != nil {
+				w.news++
+			}
+			if o := s.orders[id]; ch.IsCancelled && o.Subscription.charges() {
+				triggers = append(triggers, aboutSession+o.Session)
+			}
+		}
+	}
+	return triggers
+}
+
+// orderTasks lists what is next for each pending order.
+func (s *Service) orderTasks(yield func(due.Task[string]) bool) {
+	if err := s.addTriggers(s.takeChanges()...); err != nil {
+		s.cfg.Log.Warn("subscriptions of cancelled passes wait for the next review", zap.Error(err))
+	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for id, w := range s.pending {
-		o := s.orders[id]
-		isExpired := o.State == Unpaid && time.Since(o.Since) > checkoutTime && time.Since(w.settledAt) > time.Minute
-		isStuck := o.State == Unfulfilled && time.Since(w.settledAt) > settleAgainEvery
-		if isExpired || isStuck {
-			w.settledAt = time.Now()
-			toSettle = append(toSettle, aboutSession+o.Session)
-		}
-		if o.State != Unpaid && !time.Now().Before(w.nextAt) {
-			owed = append(owed, o)
+		if !yield(s.taskOf(s.orders[id], w)) {
+			return
 		}
 	}
-	return owed, toSettle
+}
+
+// taskOf needs s.mu.
+func (s *Service) taskOf(o order, w *waiting) due.Task[string] {
+	t := due.Task[string]{ID: o.ID, Version: w.news}
+	hasNews := w.followed != w.news
+	step := s.follow
+
+	switch again := w.settledAt.Add(settleAgainEvery); {
+	case o.State == Unpaid: // no event tells us that a checkout has expired
+		t.NotBefore = slices.MaxFunc([]time.Time{o.Since.Add(checkoutTime), w.settledAt.Add(time.Minute)}, time.Time.Compare)
+		step = s.settleAgain
+	case o.State == Unfulfilled && (!hasNews || again.Before(time.Now())):
+		t.NotBefore = again
+		step = s.settleAgain
+	case !hasNews:
+		t.NotBefore = o.Since.Add(overdueAfter)
+	}
+
+	t.Run = func(ctx context.Context) due.Result { return step(ctx, o, w) }
+	return t
+}
+
+func (s *Service) settleAgain(ctx context.Context, o order, w *waiting) due.Result {
+	if err := s.addTriggers(aboutSession + o.Session); err != nil {
+		s.noteResult(ctx, "orders", err)
+		return due.Idle
+	}
+
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	w.settledAt = time.Now()
+	return due.Advanced
 }
 
 // follow notes that the pass of a paid order has arrived, or that it cannot.
-func (s *Service) follow(ctx context.Context, o order) error {
-	unlock, err := s.lock(ctx, o.Session)
-	if err != nil {
-		return err
-	}
-	defer unlock()
-	was, _ := s.orderWith(o.ID)
-	if !was.isPending() {
-		return nil
-	}
-	o = was
-	switch p := s.progressOf(ctx, &o); {
-	case p.isDone:
-		o.State, o.Detail = Fulfilled, ""
-	case p.hasFailed || time.Since(o.Since) > overdueAfter:
-		o.State, o.Detail = Unfulfilled, cmp.Or(p.detail, o.Detail, "the chain has not taken its transaction yet")
-	}
-	if o.State == Unfulfilled && was.State != Unfulfilled {
-		if err := s.tell(ctx, model.OrderUnfulfilled, o); err != nil {
-			return err
+func (s *Service) follow(ctx context.Context, o order, w *waiting) due.Result {
+	s.mu.Lock()
+	news := w.news // before the pass is read, so that a change meanwhile is followed again
+	s.mu.Unlock()
+
+	var p progress
+	err := s.edit(ctx, o.ID, func(o *order) error {
+		if !o.isPending() {
+			return nil
 		}
+		p = s.progressOf(ctx, o)
+		return s.noteProgress(ctx, o, p)
+	})
+	if err != nil && ctx.Err() == nil {
+		s.cfg.Log.Error("state of an order not stored", zap.Error(err))
 	}
-	return s.store(o)
+	if err != nil || p.needsRetry {
+		return due.Idle
+	}
+
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	w.followed = news
+	return due.Advanced
 }
 
-// progress is how far the pass of a paid order is.
+func (s *Service) noteProgress(ctx context.Context, o *order, p progress) error {
+	was := o.State
+	switch {
+	case p.isDone:
+		o.State, o.Detail = Fulfilled, ""
+	case p.hasFailed || time.Since(o.Since) >= overdueAfter:
+		o.State, o.Detail = Unfulfilled, cmp.Or(p.detail, o.Detail, "the chain has not taken its transaction yet")
+	}
+
+	if o.State == Unfulfilled && was != Unfulfilled {
+		return s.tell(ctx, model.OrderUnfulfilled, *o)
+	}
+	return nil
+}
+
+// progress is what the status of a pass means for an order that has paid for it.
 type progress struct {
 	isDone, hasFailed bool
+	needsRetry        bool // its renewal could not be asked for, so no change will be reported
 	detail            string
 }
 
@@ -155,14 +200,11 @@ func (s *Service) progressOf(ctx context.Context, o *order) progress {
 func (s *Service) renew(ctx context.Context, o *order, pass passes.Order) progress {
 	until := o.Subscription.validUntil()
 	number, _ := strconv.ParseInt(pass.Token, 10, 64) // the origin wrote it
-	_, err := s.cfg.Passes.Holders.RenewUntil(ctx, o.Contract, number, until)
-	if err == nil {
-		o.Subscription.RenewedUntil = until
-		pass, _ = s.cfg.Passes.Orders.With(o.Contract, o.PassOrder)
-		return progress{isDone: !pass.Renewing}
+	_, began, err := s.cfg.Passes.Holders.RenewUntil(ctx, o.Contract, number, until)
+	if err != nil {
+		return progress{needsRetry: true, hasFailed: fault.KindOf(err) == fault.Conflict, detail: fault.Public(err)}
 	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.pending[o.ID].extend(time.Second, time.Minute)
-	return progress{hasFailed: fault.KindOf(err) == fault.Conflict, detail: fault.Public(err)}
+
+	o.Subscription.RenewedUntil = until
+	return progress{isDone: !began}
 }

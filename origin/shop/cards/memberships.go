@@ -97,12 +97,8 @@ func (st *settlement) stopChargingIfLost(ctx context.Context) error {
 	return st.store(*o)
 }
 
-// ReviewMembers has the subscriptions of lost passes ended soon, without waiting for the next poll. Call it after taking a
-// pass back.
-func (s *Service) ReviewMembers() { wake(s.wakeReview) }
-
-// review has the memberships settled whose passes are lost.
-func (s *Service) review(ctx context.Context) {
+// review has the memberships settled whose passes are lost. Only the chain knows of a transfer.
+func (s *Service) review(ctx context.Context) (lastErr error) {
 	members := map[model.Address]map[string][]string{} // their sessions, by collection and PassOrder
 	for _, o := range s.selectOrders(func(o order) bool { return o.Subscription.charges() }) {
 		if members[o.Contract] == nil {
@@ -118,8 +114,10 @@ func (s *Service) review(ctx context.Context) {
 		}
 		if err = cmp.Or(s.addTriggers(triggers...), err); err != nil && ctx.Err() == nil {
 			s.cfg.Log.Warn("passes of members not read", zap.Stringer("contract", contract), zap.Error(err))
+			lastErr = err
 		}
 	}
+	return lastErr
 }
 
 // lastMembership returns the newest membership that has paid for the pass of an order.

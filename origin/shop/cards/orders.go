@@ -77,7 +77,7 @@ func newestFirst(a, b order) int {
 }
 
 // edit changes an order while its session is locked.
-func (s *Service) edit(ctx context.Context, id string, change func(*order)) error {
+func (s *Service) edit(ctx context.Context, id string, change func(*order) error) error {
 	o, _ := s.orderWith(id)
 	unlock, err := s.lock(ctx, o.Session)
 	if err != nil {
@@ -88,7 +88,9 @@ func (s *Service) edit(ctx context.Context, id string, change func(*order)) erro
 	if !found {
 		return nil
 	}
-	change(&o)
+	if err := change(&o); err != nil {
+		return err
+	}
 	return s.store(o)
 }
 

@@ -13,42 +13,15 @@ import (
 // pollOverlap is how far a poll looks back beyond the last one, because Stripe may list an event late.
 const pollOverlap = time.Hour
 
-func (s *Service) runPolls(ctx context.Context) {
-	var retry backoff
-	for ctx.Err() == nil {
-		pause := s.cfg.PollInterval
-		if a, err := s.connected(); err == nil {
-			err := s.poll(ctx, a)
-			s.noteResult(ctx, "poll", err)
-			if err == nil {
-				retry = backoff{}
-			} else {
-				retry.extend(minPause, pause)
-				pause = retry.pause
-			}
-		}
-		if !s.hasPolled.Swap(true) {
-			wake(s.wakeWorker)
-		}
-
-		s.forgetAttempts()
-		select {
-		case <-ctx.Done():
-		case <-s.wakePoll:
-		case <-time.After(pause):
-		}
+func (s *Service) pollIfConnected(ctx context.Context) (err error) {
+	if a, notConnected := s.connected(); notConnected == nil {
+		err = s.poll(ctx, a)
+		s.noteResult(ctx, "poll", err)
 	}
-}
 
-func (s *Service) runReviews(ctx context.Context) {
-	for ctx.Err() == nil {
-		s.review(ctx)
-		select {
-		case <-ctx.Done():
-		case <-s.wakeReview:
-		case <-time.After(s.cfg.PollInterval):
-		}
-	}
+	s.hasPolled.Store(true)
+	s.settler.Wake()
+	return err
 }
 
 // poll takes in the events since the last poll. If Stripe may have forgotten some, it looks at all payments instead.

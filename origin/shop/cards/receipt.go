@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/origin/shop/due"
 )
 
 // Receipt is what a buyer learns about their checkout.
@@ -41,9 +42,9 @@ func (s *Service) takeRead(id string) (session string, isDue bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	o, w := s.orders[id], s.pending[id]
-	if o.State != Unpaid || time.Now().Before(w.nextAt) {
+	if o.State != Unpaid || time.Now().Before(w.reads.Until) {
 		return "", false
 	}
-	w.extend(time.Second/2, checkoutTime)
+	w.reads.Extend(time.Now(), due.Backoff{Min: time.Second / 2, Max: checkoutTime})
 	return o.Session, true
 }

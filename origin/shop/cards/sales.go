@@ -72,7 +72,8 @@ func (t Terms) check(c passes.Collection) error {
 	return nil
 }
 
-// Sell starts a sale. If the collection has an open one with the same terms, it returns that.
+// Sell starts a sale. If the collection has an open one with the same terms, it returns that. A single
+// payment without a validity gets the collection's.
 func (s *Service) Sell(ctx context.Context, contract model.Address, t Terms) (Sale, error) {
 	const op = "origin/shop/cards.Sell"
 	s.changing.Lock()
@@ -82,6 +83,10 @@ func (s *Service) Sell(ctx context.Context, contract model.Address, t Terms) (Sa
 	if err = cmp.Or(err, notConnected, s.checkMode(a.Live, c.Chain), t.check(c)); err != nil {
 		return Sale{}, fault.Wrap(op, err)
 	}
+	if t.Every == "" {
+		t.Lasts = cmp.Or(t.Lasts, c.Lasts)
+	}
+
 	all, open := s.salesOf(contract), s.OpenSales(contract)
 	if i := slices.IndexFunc(open, func(was Sale) bool { return was.Terms == t }); i >= 0 {
 		return open[i], nil

@@ -85,7 +85,7 @@ func (st *settlement) run(ctx context.Context, payment string) error {
 		o.Detail = "the dispute is over and the money is back, so the customer needs a new link"
 	case o.isReversed():
 	case reversal != "":
-		err = st.reverse(ctx, reversal)
+		err = st.reverse(reversal)
 	default:
 		err = st.fulfil()
 	}
@@ -148,15 +148,15 @@ func (st *settlement) readReversal(ctx context.Context, last stripe.Charge, othe
 }
 
 // reverse ends the pass of an order, unless a later membership has taken it over.
-func (st *settlement) reverse(ctx context.Context, to State) error {
+func (st *settlement) reverse(to State) error {
 	o := &st.order
 	o.State, o.Detail = to, ""
 	if last, found := st.lastMembership(o.PassOrder); found && last.PaidAt.After(o.PaidAt) {
 		return nil
 	}
-	noWait, cancel := context.WithCancel(ctx)
-	cancel()
-	_, err := st.cfg.Passes.Orders.Cancel(noWait, o.Contract, o.PassOrder)
+
+	// The burn takes a block or more, and this order is locked meanwhile, so do not wait.
+	err := st.cfg.Passes.Orders.StartCancel(o.Contract, o.PassOrder)
 	if fault.KindOf(err) == fault.NotFound { // a restored database may lack the collection
 		o.Detail = "its pass could not be taken back: " + fault.Public(err)
 		return nil

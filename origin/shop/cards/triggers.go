@@ -5,15 +5,13 @@ import (
 	"context"
 	"slices"
 	"strings"
-	"sync"
-	"sync/atomic"
 	"time"
 
 	"go.uber.org/zap"
-	"golang.org/x/sync/errgroup"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/origin/shop/cards/stripe"
+	"github.com/streamgate/streamgate/origin/shop/due"
 )
 
 // A trigger is the id of something at Stripe whose order must be settled, after one of these.
@@ -22,28 +20,15 @@ const aboutSession, aboutSubscription, aboutPayment = "session/", "subscription/
 const (
 	// maxTriggers is above what settling all orders takes.
 	maxTriggers = 2 * maxOrders
-	// triggersPerRound is how many are taken at a time. A round that fails as a whole pauses all.
-	triggersPerRound = 32
 	// The pause after a failure doubles between these.
 	minPause, maxPause = time.Second, 15 * time.Minute
 )
 
 // trigger is stored until its order is settled.
 type trigger struct {
-	backoff
-	since   time.Time
-	version int // counts the events for it, so that one during a run is not lost
-}
-
-// Run follows payments until ctx ends.
-func (s *Service) Run(ctx context.Context) error {
-	var all sync.WaitGroup
-	all.Go(func() { s.runTriggers(ctx) })
-	all.Go(func() { s.runPolls(ctx) })
-	all.Go(func() { s.runReviews(ctx) })
-	all.Go(func() { s.followOrders(ctx) })
-	all.Wait()
-	return nil
+	wasTried bool
+	since    time.Time
+	version  int // counts the events for it, so that one during a run is not lost
 }
 
 // Webhook takes in an event that Stripe has signed. It only stores which order to settle.
@@ -92,7 +77,7 @@ func (s *Service) addTriggers(all ...string) error {
 	if len(all) == 0 {
 		return nil
 	}
-	defer wake(s.wakeWorker)
+	defer s.settler.Wake()
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for some := range slices.Chunk(all, rowsPerChange) {
@@ -103,7 +88,7 @@ func (s *Service) addTriggers(all ...string) error {
 		for i, about := range some {
 			keys[i], values[i] = []byte(triggerRows+about), []byte("{}")
 		}
-		if err := s.rows.PutAll(keys, values); err != nil {
+		if err := s.cfg.Store.PutAll(keys, values); err != nil {
 			return fault.Wrap(op, err)
 		}
 		for _, about := range some {
@@ -115,64 +100,38 @@ func (s *Service) addTriggers(all ...string) error {
 	return nil
 }
 
-func (s *Service) runTriggers(ctx context.Context) {
-	var outage backoff
-	noteCaughtUp := sync.OnceFunc(func() { close(s.caughtUp) })
-	for ctx.Err() == nil {
-		hasPolled := s.hasPolled.Load() // first, so that its triggers are among those below
-		due, next := s.dueTriggers()
-		if hasPolled && len(due) == 0 {
-			noteCaughtUp()
-		}
+// triggerTasks lists the triggers, while an account is connected.
+func (s *Service) triggerTasks(yield func(due.Task[string]) bool) {
+	isCaughtUp := s.hasPolled.Load() // first, so that the poll's triggers are among those below
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.account == nil {
+		return
+	}
 
-		var round errgroup.Group
-		var failures atomic.Int32
-		round.SetLimit(atOnce)
-		for about, version := range due {
-			round.Go(func() error {
-				err := s.finishTrigger(about, version, s.settleAbout(ctx, about))
-				if err != nil {
-					failures.Add(1)
-				}
-				return fault.Wrap("origin/shop/cards.settle "+about, err)
-			})
+	for about, t := range s.triggers {
+		isCaughtUp = isCaughtUp && t.wasTried
+		version := t.version
+		run := func(ctx context.Context) due.Result { return s.runTrigger(ctx, about, version) }
+
+		// Another event does not end its pause, but another key does.
+		if !yield(due.Task[string]{ID: about, Version: s.connects, Run: run}) {
+			return
 		}
-		if err := round.Wait(); len(due) > 0 {
-			s.noteResult(ctx, "settle", err)
-		}
-		switch {
-		case failures.Load() == triggersPerRound:
-			outage.extend(minPause, time.Minute)
-			next = outage.nextAt
-		case len(due) > 0:
-			outage = backoff{}
-			continue
-		}
-		select {
-		case <-ctx.Done():
-		case <-s.wakeWorker:
-		case <-time.After(time.Until(next)):
-		}
+	}
+
+	if isCaughtUp {
+		s.noteCaughtUp()
 	}
 }
 
-// dueTriggers returns some triggers with their versions. If none is due, next is when one will be.
-func (s *Service) dueTriggers() (due map[string]int, next time.Time) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	due, now := map[string]int{}, time.Now()
-	next = now.Add(maxPause)
-	for about, t := range s.triggers {
-		switch {
-		case s.account == nil || len(due) == triggersPerRound:
-			return due, next
-		case !t.nextAt.After(now):
-			due[about] = t.version
-		case t.nextAt.Before(next):
-			next = t.nextAt
-		}
+func (s *Service) runTrigger(ctx context.Context, about string, version int) due.Result {
+	err := s.finishTrigger(about, version, s.settleAbout(ctx, about))
+	s.noteResult(ctx, "settle", fault.Wrap("origin/shop/cards.settle "+about, err))
+	if err != nil {
+		return due.Blocked // as a rule, Stripe or the database is down
 	}
-	return due, next
+	return due.Advanced
 }
 
 // settleAbout finds the session that a trigger leads to, and settles it.
@@ -204,22 +163,23 @@ func (s *Service) settleAbout(ctx context.Context, about string) error {
 	return s.settle(ctx, session, payment)
 }
 
-// finishTrigger removes a trigger, or pauses it after a failure.
+// finishTrigger removes a trigger, unless its run has failed or another event has come meanwhile.
 func (s *Service) finishTrigger(about string, version int, err error) error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	t := s.triggers[about]
 	if fault.KindOf(err) == fault.NotFound { // it belongs to an account that was connected earlier
 		s.cfg.Log.Warn("event dropped, because Stripe does not know its subject", zap.String("subject", about), zap.Error(err))
 		err = nil
 	}
-	if err == nil && t.version == version {
-		if err = s.rows.Delete([]byte(triggerRows + about)); err == nil {
-			delete(s.triggers, about)
-		}
+
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.triggers[about].wasTried = true
+	if err != nil || s.triggers[about].version != version {
+		return err
 	}
-	if err != nil {
-		t.extend(minPause, maxPause)
+
+	if err := s.cfg.Store.Delete([]byte(triggerRows + about)); err != nil {
+		return err
 	}
-	return err
+	delete(s.triggers, about)
+	return nil
 }

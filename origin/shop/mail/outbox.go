@@ -19,8 +19,10 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/origin/account"
+	"github.com/streamgate/streamgate/origin/shop/due"
 	"github.com/streamgate/streamgate/origin/shop/mail/relay"
 	"github.com/streamgate/streamgate/origin/shop/passes"
+	"github.com/streamgate/streamgate/origin/shop/quota"
 )
 
 const (
@@ -121,9 +123,9 @@ type Config struct {
 type Outbox struct {
 	cfg      Config
 	rows     *kv.Bucket
-	wake     chan struct{} // has a value if there may be something to send
+	sender   *due.Scheduler[entryKey]
 	requests chan string   // the addresses for which somebody has asked
-	askers   askers
+	askers   quota.Counter // by network address
 
 	mu      sync.Mutex // guards the rest, and orders writes
 	entries map[entryKey]entry
@@ -142,8 +144,10 @@ func Open(cfg Config) (*Outbox, error) {
 	if cfg.Now == nil {
 		cfg.Now = time.Now
 	}
-	o := &Outbox{cfg: cfg, rows: cfg.DB.Bucket("mail_outbox"), wake: make(chan struct{}, 1), requests: make(chan string, maxRequests),
+	o := &Outbox{cfg: cfg, rows: cfg.DB.Bucket("mail_outbox"), askers: quota.Counter{Window: askWindow}, requests: make(chan string, maxRequests),
 		entries: map[entryKey]entry{}, waiting: map[entryKey]bool{}}
+	o.sender = due.New(due.Config[entryKey]{Tasks: o.tasks, Batches: 1, RunBatch: o.sendBatch})
+
 	err := o.rows.Scan(nil, nil, func(key, value []byte) (bool, error) {
 		if string(key) == countKey {
 			return true, fault.As(op, fault.Corrupt, json.Unmarshal(value, &o.count))
@@ -165,6 +169,7 @@ func (o *Outbox) keep(e entry) {
 	o.entries[e.key()] = e
 	if e.State == Waiting {
 		o.waiting[e.key()] = true
+		o.sender.Wake()
 	} else {
 		delete(o.waiting, e.key())
 	}
@@ -193,13 +198,6 @@ func (o *Outbox) store(all ...entry) error {
 	return nil
 }
 
-func (o *Outbox) notify() {
-	select {
-	case o.wake <- struct{}{}:
-	default:
-	}
-}
-
 func refOf(order passes.Order) passes.OrderRef {
 	number, _ := strconv.ParseInt(order.Token, 10, 64) // the origin wrote it
 	return passes.OrderRef{Contract: order.Contract, Number: number}
@@ -226,7 +224,6 @@ func (o *Outbox) SendLinks(orders []passes.Order, again bool) (queued int, err e
 		return 0, fault.New("origin/shop/mail.SendLinks", fault.TooMany,
 			"%d emails are waiting, and the limit is %d: the links are made, so ask again later", len(o.waiting), maxWaiting)
 	}
-	defer o.notify()
 	return len(added), o.store(added...)
 }
 

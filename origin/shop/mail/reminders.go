@@ -9,6 +9,7 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/shop/due"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
@@ -28,19 +29,13 @@ type Endings interface {
 
 // RunReminders reminds members, until ctx ends.
 func (o *Outbox) RunReminders(ctx context.Context, of Endings) error {
-	for retry := remindAgain; ctx.Err() == nil; {
-		pause := remindEvery
-		if err := o.Remind(ctx, of); err == nil {
-			retry = remindAgain
-		} else if ctx.Err() == nil {
+	due.Repeat(ctx, due.Backoff{Min: remindAgain, Max: remindEvery}, nil, func(ctx context.Context) error {
+		err := o.Remind(ctx, of)
+		if err != nil && ctx.Err() == nil {
 			o.cfg.Log.Warn("members not reminded yet", zap.Error(err))
-			pause, retry = retry, min(2*retry, remindEvery)
 		}
-		select {
-		case <-ctx.Done():
-		case <-time.After(pause):
-		}
-	}
+		return err
+	})
 	return nil
 }
 
@@ -61,7 +56,6 @@ func (o *Outbox) Remind(ctx context.Context, of Endings) error {
 			added = append(added, e)
 		}
 	}
-	defer o.notify()
 	return cmp.Or(o.store(added...), unread)
 }
 

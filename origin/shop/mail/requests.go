@@ -3,7 +3,6 @@ package mail
 import (
 	"context"
 	"slices"
-	"sync"
 	"time"
 
 	"go.uber.org/zap"
@@ -21,37 +20,16 @@ const (
 	// perNetwork is how often one network address may ask in an askWindow, whatever it asks for.
 	perNetwork = 30
 	askWindow  = time.Hour
-	// maxAskers bounds the network addresses that are counted, and maxRequests those that are not looked at yet.
-	maxAskers   = 100_000
+	// maxRequests bounds the requests that are not looked at yet.
 	maxRequests = 1_000
 	// noticeDelay is how long a notice waits for its recovery to be stored. It only matters if the origin dies between.
 	noticeDelay = time.Minute
 )
 
-// askers counts requests by network address, in memory only.
-type askers struct {
-	mu     sync.Mutex // guards the rest
-	since  time.Time
-	counts map[string]int
-}
-
-func (a *askers) take(network string, now time.Time) bool {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	if now.Sub(a.since) >= askWindow {
-		a.since, a.counts = now, map[string]int{}
-	}
-	if a.counts[network] >= perNetwork || len(a.counts) >= maxAskers {
-		return false
-	}
-	a.counts[network]++
-	return true
-}
-
 // AskForLinks has the links of an address sent to it, if it has any. Neither the result nor the time that it takes
 // depends on the address.
 func (o *Outbox) AskForLinks(address, network string) error {
-	if o.askers.take(network, o.now()) {
+	if o.askers.Take(network, perNetwork) {
 		select {
 		case o.requests <- address:
 			return nil
@@ -90,7 +68,6 @@ func (o *Outbox) queueLinks(address string) error {
 		return nil
 	}
 	e.Asked = append(e.Asked, now)
-	defer o.notify()
 	return o.store(e)
 }
 
@@ -114,6 +91,5 @@ func (o *Outbox) Recover(token string, to passes.Recipient) ([]passes.Purchase, 
 	moved, err := o.cfg.Buyers.Recover(token, to)
 	notice.NextAt = time.Time{}
 	o.keep(notice)
-	o.notify()
 	return moved, err
 }

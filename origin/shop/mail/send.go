@@ -5,11 +5,12 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"sync"
 	"time"
 
 	"go.uber.org/zap"
-	"golang.org/x/sync/errgroup"
 
+	"github.com/streamgate/streamgate/origin/shop/due"
 	"github.com/streamgate/streamgate/origin/shop/mail/relay"
 )
 
@@ -30,65 +31,47 @@ type outage struct {
 
 // Run sends messages until ctx ends.
 func (o *Outbox) Run(ctx context.Context) error {
-	var g errgroup.Group
-	g.Go(func() error { return o.takeRequests(ctx) })
-	for ctx.Err() == nil {
-		next := o.SendDue(ctx)
-		var due <-chan time.Time
-		if !next.IsZero() {
-			due = time.After(next.Sub(o.now()))
-		}
-		select {
-		case <-due:
-		case <-o.wake:
-		case <-ctx.Done():
-		}
-	}
-	return g.Wait()
+	var sending sync.WaitGroup
+	defer sending.Wait()
+
+	sending.Go(func() { o.sender.Run(ctx) })
+	return o.takeRequests(ctx)
 }
 
-// SendDue sends what is due, and returns when the next message will be; zero if none waits. Only one goroutine may call it.
-func (o *Outbox) SendDue(ctx context.Context) time.Time {
-	for ctx.Err() == nil {
-		batch, next := o.due()
-		if len(batch) == 0 {
-			return next
-		}
-		if err := o.send(ctx, batch); err != nil && ctx.Err() == nil {
-			o.cfg.Log.Warn("emails not sent yet", zap.Error(err))
-			o.pause(err)
-		}
-	}
-	return time.Time{}
-}
-
-// due returns the next messages to send. If there are none, next is when there will be.
-func (o *Outbox) due() (batch []entry, next time.Time) {
+// tasks lists the waiting messages, the most urgent first. Those beyond the day's limit are due tomorrow.
+func (o *Outbox) tasks(yield func(due.Task[entryKey]) bool) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	now, count := o.now(), *o.today()
-	tomorrow := now.Truncate(24 * time.Hour).Add(24 * time.Hour)
+
 	var all []entry
 	for key := range o.waiting {
-		e := o.entries[key]
-		at := slices.MaxFunc([]time.Time{e.NextAt, o.outage.nextTry}, time.Time.Compare)
-		if !o.fits(e, count) {
-			at = tomorrow
-		}
-		if !at.After(now) {
-			all = append(all, e)
-		} else if next.IsZero() || at.Before(next) {
-			next = at
-		}
+		all = append(all, o.entries[key])
 	}
 	slices.SortFunc(all, func(a, b entry) int { return cmp.Or(a.rank()-b.rank(), a.NextAt.Compare(b.NextAt), a.At.Compare(b.At)) })
+
+	now := o.now()
+	count := *o.today()
 	for _, e := range all {
-		if len(batch) < perConnection && o.fits(e, count) {
-			batch = append(batch, e)
+		at := slices.MaxFunc([]time.Time{e.NextAt, o.outage.nextTry}, time.Time.Compare)
+		if !o.fits(e, count) {
+			at = now.Truncate(24 * time.Hour).Add(24 * time.Hour)
+		} else if !at.After(now) {
 			count.add(e)
 		}
+
+		if !yield(due.Task[entryKey]{ID: e.key(), NotBefore: at, BatchSize: perConnection}) {
+			return
+		}
 	}
-	return batch, next
+}
+
+// sendBatch never asks the scheduler for a pause: those of messages are stored, and tasks lists them.
+func (o *Outbox) sendBatch(ctx context.Context, batch []entryKey) []due.Result {
+	if err := o.send(ctx, batch); err != nil && ctx.Err() == nil {
+		o.cfg.Log.Warn("emails not sent yet", zap.Error(err))
+		o.pause(err)
+	}
+	return slices.Repeat([]due.Result{due.Advanced}, len(batch))
 }
 
 // rank puts first what somebody is waiting for.
@@ -117,9 +100,13 @@ func (o *Outbox) fits(e entry, count dayCount) bool {
 }
 
 // send gives some messages to the server. It fails if the server or the database is down.
-func (o *Outbox) send(ctx context.Context, batch []entry) error {
+func (o *Outbox) send(ctx context.Context, batch []entryKey) error {
 	var conn *relay.Connection
-	for _, e := range batch {
+	for _, key := range batch {
+		o.mu.Lock()
+		e := o.entries[key]
+		o.mu.Unlock()
+
 		message, obsolete := o.compose(e)
 		if obsolete != "" {
 			if err := o.settle(e, Skipped, obsolete); err != nil {
@@ -156,7 +143,7 @@ func (o *Outbox) record(e entry, answer error) error {
 	if o.isCurrent(e) {
 		e = e.failed(o.now(), failure.Reason)
 		// Also if the server hung up, so that a message which makes it do that does not hold up the others.
-		e.NextAt = o.now().Add(pauseAfter(e.FailingSince, o.now(), maxMessagePause))
+		e.NextAt = o.now().Add(due.Backoff{Min: minPause, Max: maxMessagePause}.AfterFailing(o.now().Sub(e.FailingSince)))
 		err = o.store(e)
 	}
 	if failure.Kind == relay.ServerDown {
@@ -201,17 +188,13 @@ func (e entry) failed(now time.Time, reason string) entry {
 	return e
 }
 
-func pauseAfter(since, now time.Time, longest time.Duration) time.Duration {
-	return min(max(now.Sub(since), minPause), longest)
-}
-
 // pause stops sending for a while, and notes the reason in all messages that are held up by it.
 func (o *Outbox) pause(reason error) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	now := o.now()
 	o.outage.since = cmp.Or(o.outage.since, now)
-	o.outage.nextTry = now.Add(pauseAfter(o.outage.since, now, maxServerPause))
+	o.outage.nextTry = now.Add(due.Backoff{Min: minPause, Max: maxServerPause}.AfterFailing(now.Sub(o.outage.since)))
 	failure, isServers := errors.AsType[*relay.Failure](reason)
 	if !isServers {
 		return

@@ -142,6 +142,5 @@ func (s Buyers) moveAll(all []link, to Recipient) error {
 		return err
 	}
 	s.name(to.Wallet, all[len(all)-1].order)
-	s.notify()
 	return nil
 }

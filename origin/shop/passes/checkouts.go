@@ -177,7 +177,6 @@ func (s Checkouts) Fulfil(contract model.Address, paid Paid) (Order, error) {
 	if err != nil {
 		return Order{}, fault.Wrap(op, err)
 	}
-	s.notify()
 	return c.view(c.orders[o.Key]), nil
 }
 
@@ -205,4 +204,19 @@ func (s Checkouts) addPaid(c *collection, o order, paid Paid) error {
 	}
 	s.name(paid.To.Wallet, &o)
 	return nil
+}
+
+// Change names an order whose Status may have changed.
+type Change struct {
+	OrderRef
+	ID          string // empty if its buyer is erased
+	IsCancelled bool
+}
+
+// OnChange sets the function that is told of each Change. It is called with the package's lock, so it must neither
+// block nor call back.
+func (s Checkouts) OnChange(fn func(Change)) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.onChange = fn
 }

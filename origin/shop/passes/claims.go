@@ -110,7 +110,6 @@ func (s Claims) Claim(secret string, to Recipient, valid func(account.Maker) boo
 		used := *o
 		used.noteCredential(p, to.Passkey)
 		err = s.commit(c, &used, &next)
-		s.notify()
 	}
 	return fault.Wrap(op, err)
 }

@@ -170,7 +170,6 @@ func (s Claims) orderFree(f FreeClaim, seen model.Sale) (secret string, err erro
 		return "", err
 	}
 	s.freeWaiting[c.Chain]++
-	s.notify()
 	return c.secret(&o), nil
 }
 

@@ -120,6 +120,5 @@ func (s Claims) startMove(c *collection, o order, to Recipient) (err error) {
 	s.name(to.Wallet, &o)
 	o.noteCredential(p, to.Passkey)
 	o.Replacing = false
-	defer s.notify()
 	return s.commit(c, &o, p)
 }

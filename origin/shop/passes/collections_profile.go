@@ -149,7 +149,6 @@ func (s *registry) rewriteProfile(c *collection, p Profile) error {
 	next := *c.profile
 	next.ProfileStatus = ProfileStatus{Profile: p, State: Waiting}
 	next.Version++
-	defer s.notify()
 	return s.commit(c, &next)
 }
 

@@ -141,6 +141,5 @@ func (s Holders) request(ctx context.Context, contract model.Address, number int
 	if p, err = decide(c, p, st, now); err != nil {
 		return err
 	}
-	defer s.notify()
 	return s.commit(c, p)
 }

@@ -99,7 +99,6 @@ func (s Holders) Give(contract model.Address, wallets []model.Wallet, lasts int6
 	if err := c.room("/wallets", added); err != nil {
 		return 0, fault.Wrap(op, err)
 	}
-	defer s.notify()
 	if err := s.addGifts(c, giving); err != nil {
 		return 0, fault.Wrap(op, err)
 	}

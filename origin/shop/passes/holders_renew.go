@@ -37,8 +37,8 @@ func (s Holders) Renew(ctx context.Context, contract model.Address, number, seco
 }
 
 // RenewUntil begins to extend a pass to a time, unless it is valid that long already. So repeating it changes nothing. It
-// returns the expiry that the pass has or will have.
-func (s Holders) RenewUntil(ctx context.Context, contract model.Address, number int64, until time.Time) (time.Time, error) {
+// returns the expiry that the pass has or will have, and whether a renewal has begun.
+func (s Holders) RenewUntil(ctx context.Context, contract model.Address, number int64, until time.Time) (_ time.Time, began bool, _ error) {
 	const op = "origin/shop/passes.RenewUntil"
 	expires := until.UTC().Truncate(time.Second)
 	err := s.request(ctx, contract, number, func(_ *collection, p *pass, st model.PassState, now time.Time) (*pass, error) {
@@ -49,6 +49,7 @@ func (s Holders) RenewUntil(ctx context.Context, contract model.Address, number 
 		case expires.Sub(now) > maxLasts*time.Second:
 			return nil, errTooLate
 		case expires.Sub(from) >= clockSlack:
+			began = true
 			return p.with(change{Kind: renewal, Expires: expires})
 		case from.After(now):
 			expires = from
@@ -57,7 +58,7 @@ func (s Holders) RenewUntil(ctx context.Context, contract model.Address, number 
 		}
 		return p, nil
 	})
-	return expires, fault.Wrap(op, err)
+	return expires, began, fault.Wrap(op, err)
 }
 
 // renewableFrom returns the time from which a renewal counts, or why the pass cannot be renewed.
@@ -136,7 +137,6 @@ func (s Holders) renewRead(c *collection, all []Renewal, states []model.PassStat
 	if dryRun {
 		return out, nil
 	}
-	defer s.notify()
 	return out, s.commit(c, renewed...)
 }
 

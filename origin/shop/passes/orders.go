@@ -140,6 +140,12 @@ func (s Orders) Cancel(ctx context.Context, contract model.Address, id string) (
 	return s.await(ctx, l), nil
 }
 
+// StartCancel is Cancel without the wait.
+func (s Orders) StartCancel(contract model.Address, id string) error {
+	_, err := s.cancel(contract, id)
+	return fault.Wrap("origin/shop/passes.StartCancel", err)
+}
+
 func (s Orders) cancel(contract model.Address, id string) (link, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -162,7 +168,6 @@ func (s Orders) cancel(contract model.Address, id string) (link, error) {
 		}
 	}
 	o.Cancelled = true
-	defer s.notify()
 	err = s.commit(c, &o, p)
 	return link{c, c.orders[o.Key]}, err
 }

@@ -90,7 +90,6 @@ func (s Orders) Links(contract model.Address, by account.Maker, wanted ...NewOrd
 	if err := c.room("", opened); err != nil {
 		return nil, fault.Wrap(op, err)
 	}
-	defer s.notify() // the links get their part of the budget
 	for some := range slices.Chunk(changes, ordersPerWrite) {
 		if err := s.commit(c, slices.Concat(some...)...); err != nil {
 			return nil, fault.Wrap(op, err)

@@ -71,7 +71,7 @@ func New(cfg Config) (*Service, error) {
 	if err != nil {
 		return nil, fault.Wrap(op, err)
 	}
-	s := &registry{cfg: cfg, collections: all, links: map[model.Hash]link{}, changed: make(chan struct{}),
+	s := &registry{cfg: cfg, collections: all, links: map[model.Hash]link{}, onChange: func(Change) {},
 		factories: map[model.ChainID]State{}, startedAt: time.Now().UTC(), stepped: make(chan struct{}),
 		queues: map[model.ChainID][]time.Time{}, sharedTurns: map[model.ChainID]turn{},
 		buyers: map[model.Hash][]link{}, freeWaiting: map[model.ChainID]int{},

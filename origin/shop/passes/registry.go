@@ -11,6 +11,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/origin/shop/due"
 )
 
 // registry has all records in memory, for the subjects of a Service. They share its lock, because one write can cover an
@@ -30,8 +31,9 @@ type registry struct {
 	buyers      map[model.Hash][]link         // by order.buyer
 	freeWaiting map[model.ChainID]int         // about how many free passes are on their way
 	queues      map[model.ChainID][]time.Time // when the claims that wait for a transaction were made, in order
-	changed     chan struct{}                 // closed and replaced when there is new work, or some is done
-	stepped     chan struct{}                 // the same, but only when some is done
+	lanes       []due.Signal                  // of the worker
+	stepped     chan struct{}                 // closed and replaced when the worker has taken some steps
+	onChange    func(Change)
 }
 
 // collection is a Collection with its records.
@@ -114,10 +116,11 @@ func (s *registry) deployed(contract model.Address) (*collection, error) {
 	return c, err
 }
 
-// notify wakes the workers. Needs s.mu.
+// notify wakes the worker. Every commit does. Needs s.mu.
 func (s *registry) notify() {
-	close(s.changed)
-	s.changed = make(chan struct{})
+	for _, l := range s.lanes {
+		l.Wake()
+	}
 }
 
 // derive returns a secret value for a purpose in a collection.

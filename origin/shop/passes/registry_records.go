@@ -81,12 +81,26 @@ func (s *registry) commitAll(all map[*collection][]record) error {
 	if err := s.saveAll(all); err != nil {
 		return err
 	}
+
 	for c, records := range all {
 		for _, r := range records {
 			s.keep(c, r)
+			s.announce(c, r)
 		}
 	}
+	s.notify()
 	return nil
+}
+
+// announce reports a committed record, if it is an order or the pass of one.
+func (s *registry) announce(c *collection, r record) {
+	o, _ := r.(*order)
+	if p, isPass := r.(*pass); isPass {
+		o = p.order
+	}
+	if o != nil {
+		s.onChange(Change{OrderRef: OrderRef{c.Contract, o.Number}, ID: o.ID, IsCancelled: c.isCancelled(o)})
+	}
 }
 
 // keep puts a record into memory. Pointers to its previous version stay valid, and see the new one.

@@ -106,7 +106,6 @@ func (s Sales) Sell(ctx context.Context, contract model.Address, n NewSale) (Sal
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	defer s.notify()
 	n.Lasts, n.Ends = cmp.Or(n.Lasts, c.Lasts), n.Ends.UTC().Truncate(time.Second)
 	made, repeated := c.saleFor(n)
 	code, err := c.payer.SaleCode(contract, made.Terms, made.CreatedAt)
@@ -177,7 +176,6 @@ func (s Sales) EndSale(contract, at model.Address) error {
 	next := *c.sales[at]
 	next.Ending = true
 	c.saleNews++
-	defer s.notify()
 	return fault.Wrap(op, s.commit(c, &next))
 }
 

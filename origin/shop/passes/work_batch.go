@@ -13,6 +13,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/compat"
+	"github.com/streamgate/streamgate/origin/shop/due"
 	"github.com/streamgate/streamgate/origin/shop/sponsor"
 )
 
@@ -61,7 +62,7 @@ func (s *registry) batchSize(chain model.ChainID) int {
 }
 
 // setUpBatches deploys the minter if the chain has none, and lets it mint in a collection.
-func (s worker) setUpBatches(ctx context.Context, c *collection) result {
+func (s worker) setUpBatches(ctx context.Context, c *collection) due.Result {
 	pay := func(key string, send func(context.Context, model.Address, model.PaymentLog) error) error {
 		_, err := s.cfg.Ledger.Pay(ctx, sponsor.Job{Key: key, Chain: c.Chain}, func(string) {},
 			func(log model.PaymentLog) error { return send(ctx, c.Contract, log) })
@@ -76,16 +77,16 @@ func (s worker) setUpBatches(ctx context.Context, c *collection) result {
 		err = pay(fmt.Sprintf("minter/%d/%s", c.Chain, c.Contract), c.payer.GrantMinter)
 	}
 	if ctx.Err() != nil {
-		return idle
+		return due.Idle
 	}
 	if err != nil {
 		s.stopBatches(c, err)
-		return idle
+		return due.Idle
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	c.batches = batchesOn
-	return advanced
+	return due.Advanced
 }
 
 func (s *registry) stopBatches(c *collection, cause error) {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/shop/due"
 	"github.com/streamgate/streamgate/origin/shop/sponsor"
 )
 
@@ -22,19 +23,19 @@ type attempt struct {
 }
 
 // change carries out the next change of a pass. p is a copy of its record.
-func (w work) change(ctx context.Context, p pass) result {
+func (w work) change(ctx context.Context, p pass) due.Result {
 	a := &attempt{work: w, p: p, state: changeState{change: p.Changes[p.next()], owner: p.owner(), leaving: p.leaving()}}
 	err := a.run(ctx)
 	if err != nil && ctx.Err() != nil {
-		return blocked // it stays as it is
+		return due.Blocked // it stays as it is
 	}
 	if err != nil {
 		a.state.State, a.state.Detail = Waiting, a.delayed(a.state.Kind, a.state.Detail, err)
 	}
 	if !a.stored(a.c, a.store()) || a.state.State.open() {
-		return blocked
+		return due.Blocked
 	}
-	return advanced
+	return due.Advanced
 }
 
 // run carries out effects until the change is finished. Every error may pass.

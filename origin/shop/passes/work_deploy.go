@@ -10,6 +10,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/shop/due"
 	"github.com/streamgate/streamgate/origin/shop/sponsor"
 )
 
@@ -38,7 +39,7 @@ func (w work) deployImplementation(ctx context.Context) error {
 }
 
 // deploy makes a collection.
-func (s worker) deploy(ctx context.Context, c *collection) result {
+func (s worker) deploy(ctx context.Context, c *collection) due.Result {
 	s.mu.Lock()
 	w, was := s.newWork(c), c.Collection
 	code, isClone := c.code(w.payer), c.profile != nil
@@ -60,16 +61,16 @@ func (s worker) deploy(ctx context.Context, c *collection) result {
 		err = cmp.Or(w.tell(ctx, failure(job.Key, "deploy", err)), err)
 	}
 	if err != nil && ctx.Err() != nil {
-		return blocked // it stays as it is
+		return due.Blocked // it stays as it is
 	}
 	state, detail := w.after("deploy", was.Detail, out, err)
 	if !w.noteDeployment(state, detail, out.Transaction) || state.open() {
-		return idle
+		return due.Idle
 	}
 	if state == Done {
 		s.cfg.Log.Info("collection deployed", zap.Stringer("contract", c.Contract), zap.Uint64("chain", uint64(c.Chain)))
 	}
-	return advanced
+	return due.Advanced
 }
 
 // noteDeployment commits how far a collection is, and reports whether that worked.
@@ -91,7 +92,7 @@ func (s *registry) setState(c *collection, state State, detail, transaction stri
 }
 
 // writeProfile takes the wanted profile of a collection to the chain.
-func (s worker) writeProfile(ctx context.Context, c *collection) result {
+func (s worker) writeProfile(ctx context.Context, c *collection) due.Result {
 	s.mu.Lock()
 	w, was := s.newWork(c), *c.profile
 	s.mu.Unlock()
@@ -100,26 +101,26 @@ func (s worker) writeProfile(ctx context.Context, c *collection) result {
 		return w.payer.SetProfile(ctx, c.Contract, was.onChain(s.pageOf(c), was.Version), log)
 	})
 	if ctx.Err() != nil {
-		return blocked
+		return due.Blocked
 	}
 	next := was
 	next.State, next.Detail = w.after("profile", was.Detail, model.Outcome{}, err)
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if *c.profile != was || w.outdated() {
-		return advanced // it was changed or reopened meanwhile
+		return due.Advanced // it was changed or reopened meanwhile
 	}
 	if next == was || !s.stored(c, s.commit(c, &next)) || next.State.open() {
-		return idle
+		return due.Idle
 	}
-	return advanced
+	return due.Advanced
 }
 
 const factoryJob = "passkeys"
 
 // deployFactory puts the factory of passkey accounts on a chain. Our nodes need none, but anybody else who checks
 // such a login does, including watchers of older releases.
-func (s worker) deployFactory(ctx context.Context, chain model.ChainID) result {
+func (s worker) deployFactory(ctx context.Context, chain model.ChainID) due.Result {
 	payer, job := s.cfg.Payers[chain], sponsor.Job{Key: fmt.Sprintf("%s/%d", factoryJob, chain), Chain: chain}
 	_, err := s.cfg.Ledger.Pay(ctx, job, func(string) {}, func(log model.PaymentLog) error {
 		return payer.Deploy(ctx, model.Hash{}, payer.FactoryCode(), log)
@@ -127,10 +128,10 @@ func (s worker) deployFactory(ctx context.Context, chain model.ChainID) result {
 	if err != nil {
 		s.cfg.Log.Warn("factory of passkey accounts not deployed yet", zap.Uint64("chain", uint64(chain)),
 			zap.String("reason", fault.Public(err)))
-		return idle
+		return due.Idle
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.factories[chain] = Done
-	return advanced
+	return due.Advanced
 }

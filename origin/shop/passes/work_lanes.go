@@ -8,10 +8,23 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/shop/due"
 )
 
 // worker sends the transactions that the other subjects have asked for.
 type worker struct{ *registry }
+
+// Work that waits is tried again after a pause between these: a provider may come back soon, and the budget is for a day.
+const minRetry, maxRetry = 2 * time.Second, time.Minute
+
+// taskID names what a task is for: a contract, or one of its passes.
+type taskID struct {
+	contract model.Address
+	number   int64
+}
+
+// task gets a new version when more is asked for.
+type task = due.Task[taskID]
 
 // lane is a kind of work that does not wait for the others. So a long list of gifts delays no claim, and claims
 // or renewals without a budget delay no cancellation.
@@ -48,54 +61,36 @@ func (l lane) batches() int {
 // Run carries out what was asked for, until ctx ends. Transactions that were sent by then may still get into a block;
 // the next run finds out.
 func (s worker) Run(ctx context.Context) error {
-	var workers sync.WaitGroup
+	var running sync.WaitGroup
 	for chain := range s.cfg.Payers {
 		for l := range lanes {
-			workers.Go(func() { s.runLane(ctx, chain, l) })
+			running.Go(func() { s.runLane(ctx, chain, l) })
 		}
 	}
-	workers.Wait()
+	running.Wait()
 	return nil
 }
 
 func (s worker) runLane(ctx context.Context, chain model.ChainID, l lane) {
-	var steps sync.WaitGroup
-	defer steps.Wait()
-	plan := scheduler{singles: l.width(), batches: l.batches(), tasks: map[taskID]*progress{},
-		gather: min(s.cfg.Payers[chain].BlockTime()/2, maxGather), gatherUntil: map[model.Address]time.Time{}}
-	results := make(chan finished, l.width()+l.batches())
-	for ctx.Err() == nil {
-		began := time.Now()
-		tasks, changed := s.tasks(chain, l)
-		due, next := plan.pick(began, tasks)
-		for _, g := range due {
-			steps.Go(func() { results <- finished{g, s.runGroup(ctx, g)} })
-		}
-		// A scan reads all passes. However many there are, and however often they change, it takes a tenth of the time.
-		time.Sleep(9 * time.Since(began))
-		select {
-		case <-ctx.Done():
-		case <-changed:
-		case <-time.After(time.Until(next)):
-		case first := <-results:
-			plan.finish(time.Now(), first)
-			for len(results) > 0 {
-				plan.finish(time.Now(), <-results)
-			}
-			s.notifyOfSteps()
-		}
-	}
+	scheduler := due.New(due.Config[taskID]{
+		Tasks: func(yield func(task) bool) { slices.Values(s.tasks(chain, l))(yield) },
+		Width: l.width(), Retry: due.Backoff{Min: minRetry, Max: maxRetry}, Finished: s.notifyOfSteps,
+		Batches: l.batches(), RunBatch: s.mintBatch, Gather: min(s.cfg.Payers[chain].BlockTime()/2, maxGather),
+		Rescan: time.Minute, // sales and roles become due by the clock
+	})
+
+	s.mu.Lock()
+	s.lanes = append(s.lanes, scheduler.Signal)
+	s.mu.Unlock()
+	scheduler.Run(ctx)
 }
 
-func (s worker) runGroup(ctx context.Context, g group) []result {
-	if !g.isBatch() {
-		return []result{g[0].run(ctx)}
+func (s worker) mintBatch(ctx context.Context, ids []taskID) []due.Result {
+	numbers := make([]int64, len(ids))
+	for i, id := range ids {
+		numbers[i] = id.number
 	}
-	numbers := make([]int64, len(g))
-	for i, t := range g {
-		numbers[i] = t.id.number
-	}
-	return s.advance(ctx, g[0].id.contract, func(p *pass) bool { return p.fitsBatch() }, numbers...)
+	return s.advance(ctx, ids[0].contract, (*pass).fitsBatch, numbers...)
 }
 
 // notifyOfSteps wakes the workers, and the requests that wait for them.
@@ -107,30 +102,30 @@ func (s worker) notifyOfSteps() {
 	s.stepped = make(chan struct{})
 }
 
-// tasks lists what waits in a lane. The channel is closed when that may have changed.
-func (s worker) tasks(chain model.ChainID, l lane) (out []task, changed <-chan struct{}) {
+// tasks lists what waits in a lane.
+func (s worker) tasks(chain model.ChainID, l lane) (out []task) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	var askedAt []time.Time
 	for _, c := range s.collections {
-		add := func(id taskID, version int, run func(context.Context) result) {
-			out = append(out, task{id: id, version: version + c.reorgs, run: run})
+		add := func(id taskID, version int, run func(context.Context) due.Result) {
+			out = append(out, task{ID: id, Version: version + c.reorgs, Run: run})
 		}
 		switch {
 		case c.Chain != chain:
 		case l == contractsLane && c.State.open():
-			add(taskID{contract: c.Contract}, 0, func(ctx context.Context) result { return s.deploy(ctx, c) })
+			add(taskID{contract: c.Contract}, 0, func(ctx context.Context) due.Result { return s.deploy(ctx, c) })
 		case c.State != Done:
 		case l == contractsLane:
 			if c.wantsBatches() {
-				add(taskID{c.Contract, batchesTask}, 0, func(ctx context.Context) result { return s.setUpBatches(ctx, c) })
+				add(taskID{c.Contract, batchesTask}, 0, func(ctx context.Context) due.Result { return s.setUpBatches(ctx, c) })
 			}
 			if c.profile != nil && c.profile.State.open() {
-				add(taskID{c.Contract, profileTask}, c.profile.Version, func(ctx context.Context) result { return s.writeProfile(ctx, c) })
+				add(taskID{c.Contract, profileTask}, c.profile.Version, func(ctx context.Context) due.Result { return s.writeProfile(ctx, c) })
 			}
 			for _, one := range c.sales {
 				if one.due() {
-					add(taskID{contract: one.Contract}, c.saleNews, func(ctx context.Context) result { return s.advanceSale(ctx, c, one) })
+					add(taskID{contract: one.Contract}, c.saleNews, func(ctx context.Context) due.Result { return s.advanceSale(ctx, c, one) })
 				}
 			}
 		default:
@@ -145,10 +140,10 @@ func (s worker) tasks(chain model.ChainID, l lane) (out []task, changed <-chan s
 		out = append(out, s.roleTasks(chain)...)
 	}
 	if l == contractsLane && s.factories[chain] == Waiting {
-		out = append(out, task{run: func(ctx context.Context) result { return s.deployFactory(ctx, chain) }})
+		out = append(out, task{Run: func(ctx context.Context) due.Result { return s.deployFactory(ctx, chain) }})
 	}
 	s.noteWaiting(chain, l, askedAt)
-	return out, s.changed
+	return out
 }
 
 // noteWaiting keeps what requests need to know about a lane. askedAt has a time for each pass that no worker has. Needs
@@ -175,15 +170,16 @@ func (s worker) tasksOfPasses(c *collection, waiting []*pass) (out []task) {
 	awaitsBatches := len(waiting) > 0 && c.batches == batchesUntried && c.wantsBatches()
 	size := s.batchSize(c.Chain)
 	for _, p := range waiting {
-		t := task{id: taskID{c.Contract, p.Number}, version: p.last().Seq + c.reorgs}
+		t := task{ID: taskID{c.Contract, p.Number}, Version: p.last().Seq + c.reorgs}
 		switch {
 		case p.fitsBatch() && awaitsBatches:
 			continue
 		case p.fitsBatch() && c.batches == batchesOn:
-			t.batchSize = size
+			t.Batch = taskID{contract: c.Contract}
+			t.BatchSize = size
 		default:
-			t.run = func(ctx context.Context) result {
-				return s.advance(ctx, c.Contract, func(p *pass) bool { return p.lane() != lanes }, t.id.number)[0]
+			t.Run = func(ctx context.Context) due.Result {
+				return s.advance(ctx, c.Contract, func(p *pass) bool { return p.lane() != lanes }, t.ID.number)[0]
 			}
 		}
 		out = append(out, t)
@@ -228,21 +224,21 @@ func (p *pass) viewersLane() lane {
 }
 
 // advance takes the next step of one pass, or mints several. It skips passes that are busy or not due.
-func (s worker) advance(ctx context.Context, contract model.Address, due func(*pass) bool, numbers ...int64) []result {
+func (s worker) advance(ctx context.Context, contract model.Address, isDue func(*pass) bool, numbers ...int64) []due.Result {
 	s.mu.Lock()
 	c := s.collections[contract]
 	w := s.newWork(c)
 	var copies []pass
 	var places []int // of the copies in numbers
 	for i, n := range numbers {
-		if due(c.passes[n]) && !c.busy[n] {
+		if isDue(c.passes[n]) && !c.busy[n] {
 			c.busy[n] = true
 			copies, places = append(copies, *c.passes[n]), append(places, i)
 		}
 	}
 	s.mu.Unlock()
 
-	results := slices.Repeat([]result{idle}, len(numbers))
+	results := slices.Repeat([]due.Result{due.Idle}, len(numbers))
 	switch {
 	case len(copies) == 0:
 	case copies[0].State.open():

@@ -10,6 +10,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/compat"
+	"github.com/streamgate/streamgate/origin/shop/due"
 	"github.com/streamgate/streamgate/origin/shop/sponsor"
 )
 
@@ -55,7 +56,7 @@ func undecided(all []*firstMint) []*firstMint {
 
 // mint mints passes of one lane with at most one transaction, and returns a result for each. It takes copies of their
 // records.
-func (w work) mint(ctx context.Context, passes []pass) []result {
+func (w work) mint(ctx context.Context, passes []pass) []due.Result {
 	all := make([]*firstMint, len(passes))
 	for i, p := range passes {
 		all[i] = &firstMint{pass: p}
@@ -175,12 +176,12 @@ func (w work) readPast(ctx context.Context, block uint64) (model.BlockRef, model
 }
 
 // conclude reports and stores what was decided.
-func (w work) conclude(ctx context.Context, all []*firstMint) []result {
+func (w work) conclude(ctx context.Context, all []*firstMint) []due.Result {
 	// While the origin stops, an error says nothing about a pass.
 	decided := slices.DeleteFunc(slices.Clone(all), func(m *firstMint) bool { return !m.decided || (m.err != nil && ctx.Err() != nil) })
 	var events []passEvent
 	for _, m := range decided {
-		if e, due := w.eventOf(m); due {
+		if e, isDue := w.eventOf(m); isDue {
 			events = append(events, w.about(m.pass, e))
 		}
 	}
@@ -197,17 +198,17 @@ func (w work) conclude(ctx context.Context, all []*firstMint) []result {
 			p.seen = sighting{m.as, p.Block, time.Now()}
 		}
 	})
-	results := make([]result, len(all))
+	results := make([]due.Result, len(all))
 	for i, m := range all {
 		if !stored || (m.decided && m.State.open()) {
-			results[i] = blocked
+			results[i] = due.Blocked
 		}
 	}
 	return results
 }
 
 // eventOf returns the event for a decided pass, if it has one.
-func (w work) eventOf(m *firstMint) (e passEvent, due bool) {
+func (w work) eventOf(m *firstMint) (e passEvent, isDue bool) {
 	key := jobKey(w.c.Contract, m.Number)
 	if m.err == nil {
 		return passEvent{what: model.PassClaimed, key: key + "/0", wallet: m.Wallet}, m.order != nil

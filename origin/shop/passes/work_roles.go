@@ -10,6 +10,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/shop/due"
 	"github.com/streamgate/streamgate/origin/shop/sponsor"
 )
 
@@ -42,46 +43,46 @@ func (r roleState) canGrant() bool { return r.LacksAdmin && !slices.Contains(r.K
 // return blocked, so they hold up nothing else in their lane. Needs s.mu.
 func (s worker) roleTasks(chain model.ChainID) (out []task) {
 	now, deployed := time.Now(), 0
-	due, lackAdmin := map[model.Address]*collection{}, []*collection{}
+	unread, lackAdmin := map[model.Address]*collection{}, []*collection{}
 	for _, c := range s.collections {
 		if c.Chain != chain || c.State != Done {
 			continue
 		}
 		deployed++ // as the version, so that a new collection does not wait for the pause of an old one
 		if c.roles.isDue(now) {
-			due[c.Contract] = c
+			unread[c.Contract] = c
 		}
 		if c.roles.canGrant() {
 			lackAdmin = append(lackAdmin, c)
 		}
 	}
-	if len(due) > 0 {
-		out = append(out, task{id: taskID{number: checkRolesTask}, version: deployed,
-			run: func(ctx context.Context) result { return s.checkRoles(ctx, chain, due) }})
+	if len(unread) > 0 {
+		out = append(out, task{ID: taskID{number: checkRolesTask}, Version: deployed,
+			Run: func(ctx context.Context) due.Result { return s.checkRoles(ctx, chain, unread) }})
 	}
 	if len(lackAdmin) > 0 {
-		out = append(out, task{id: taskID{number: grantAdminTask}, version: len(lackAdmin),
-			run: func(ctx context.Context) result { return s.grantAdmin(ctx, lackAdmin) }})
+		out = append(out, task{ID: taskID{number: grantAdminTask}, Version: len(lackAdmin),
+			Run: func(ctx context.Context) due.Result { return s.grantAdmin(ctx, lackAdmin) }})
 	}
 	return out
 }
 
 // checkRoles reads the roles of some collections.
-func (s worker) checkRoles(ctx context.Context, chain model.ChainID, due map[model.Address]*collection) result {
-	outcome := advanced
-	for some := range slices.Chunk(slices.Collect(maps.Keys(due)), rolesPerRead) {
+func (s worker) checkRoles(ctx context.Context, chain model.ChainID, unread map[model.Address]*collection) due.Result {
+	outcome := due.Advanced
+	for some := range slices.Chunk(slices.Collect(maps.Keys(unread)), rolesPerRead) {
 		found, err := s.cfg.Payers[chain].Roles(ctx, s.cfg.Admin, some...)
 		if err != nil {
 			s.cfg.Log.Debug("roles not read", zap.Uint64("chain", uint64(chain)), zap.Error(err)) // the sender reports outages
-			return idle
+			return due.Idle
 		}
 		for _, contract := range some {
 			roles, answered := found[contract]
 			if answered {
-				s.noteRoles(due[contract], roles)
+				s.noteRoles(unread[contract], roles)
 			}
 			if !answered || len(roles.KeyLacks) > 0 {
-				outcome = idle
+				outcome = due.Idle
 			}
 		}
 	}
@@ -106,21 +107,21 @@ func (s worker) noteRoles(c *collection, roles model.PassRoles) {
 
 // grantAdmin makes Config.Admin an admin of some collections. It takes one at a time, and so only one slot of a node's
 // pool.
-func (s worker) grantAdmin(ctx context.Context, collections []*collection) result {
+func (s worker) grantAdmin(ctx context.Context, collections []*collection) due.Result {
 	for _, c := range collections {
 		job := sponsor.Job{Key: "admin/" + s.cfg.Admin.String() + "/" + c.Contract.String(), Chain: c.Chain}
 		_, err := s.cfg.Ledger.Pay(ctx, job, func(string) {}, func(log model.PaymentLog) error {
 			return c.payer.GrantAdmin(ctx, c.Contract, s.cfg.Admin, log)
 		})
 		if ctx.Err() != nil {
-			return idle
+			return due.Idle
 		}
 		s.noteGrant(c, err)
 		if err != nil && !isFinal(err) {
-			return idle // the others would fare no better
+			return due.Idle // the others would fare no better
 		}
 	}
-	return idle // those that are left were refused
+	return due.Idle // those that are left were refused
 }
 
 // noteGrant takes in an attempt to add the second admin, and logs it unless it failed in the same way before.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/shop/due"
 	"github.com/streamgate/streamgate/origin/shop/sponsor"
 )
 
@@ -16,7 +17,7 @@ func (s *sale) due() bool {
 }
 
 // advanceSale takes the next step of a sale.
-func (s worker) advanceSale(ctx context.Context, c *collection, one *sale) result {
+func (s worker) advanceSale(ctx context.Context, c *collection, one *sale) due.Result {
 	s.mu.Lock()
 	w, was := s.newWork(c), *one
 	s.mu.Unlock()
@@ -32,7 +33,7 @@ func (s worker) advanceSale(ctx context.Context, c *collection, one *sale) resul
 		err = cmp.Or(w.tell(ctx, e), err)
 	}
 	if ctx.Err() != nil {
-		return blocked
+		return due.Blocked
 	}
 	state, detail := w.after("sell", was.Detail, model.Outcome{}, err)
 	next.Detail = detail
@@ -42,15 +43,15 @@ func (s worker) advanceSale(ctx context.Context, c *collection, one *sale) resul
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if *one != was || w.outdated() {
-		return advanced // it was ended or reopened meanwhile
+		return due.Advanced // it was ended or reopened meanwhile
 	}
 	if next != was && !s.stored(c, s.commit(c, &next)) {
-		return idle
+		return due.Idle
 	}
 	if next.State == was.State && !next.Closed {
-		return idle
+		return due.Idle
 	}
-	return advanced
+	return due.Advanced
 }
 
 func saleKey(c *collection, one *sale) string {

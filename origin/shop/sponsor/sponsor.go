@@ -27,6 +27,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/internal/security/passkey"
+	"github.com/streamgate/streamgate/origin/shop/due"
 )
 
 const (
@@ -180,14 +181,14 @@ func (s *Sponsor) carryOut(ctx context.Context, payer Payer, c model.SignedClaim
 		status.State, status.Transaction = model.ClaimSent, transaction
 		s.states.Add(status.ID, status)
 	}
-	out, err := s.pay(ctx, payer, c, status.ID, sent)
-	for pause := minRetry; pause <= maxRetry && mayPass(out, err); pause *= 2 {
-		select {
-		case <-ctx.Done():
-		case <-time.After(pause):
-			out, err = s.pay(ctx, payer, c, status.ID, sent)
-		}
-	}
+
+	var out model.Outcome
+	var err error
+	due.Backoff{Min: minRetry, Max: maxRetry}.Retry(ctx, func() bool {
+		out, err = s.pay(ctx, payer, c, status.ID, sent)
+		return !mayPass(out, err)
+	})
+
 	status.State, status.Block, status.Transaction = model.ClaimDone, out.Block, cmp.Or(out.Transaction, status.Transaction)
 	if err != nil {
 		status.State, status.Block, status.Detail = model.ClaimFailed, 0, fault.Public(err)

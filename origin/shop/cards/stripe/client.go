@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/origin/shop/due"
 )
 
 const (
@@ -24,10 +25,9 @@ const (
 	Version = "2026-08-26.dahlia"
 
 	op = "origin/shop/cards/stripe"
-	// A buyer may be waiting, so all attempts together fit into one request to the origin.
-	attempts       = 3
+	// A buyer may be waiting, so all three attempts together fit into one request to the origin.
 	attemptTimeout = 8 * time.Second
-	firstPause     = 200 * time.Millisecond
+	firstPause     = 300 * time.Millisecond
 	// maxAnswerBytes has room for a page of 100 events with large invoices.
 	maxAnswerBytes = 16 << 20
 	// maxPages limits a list to a million objects.
@@ -44,10 +44,11 @@ type Client struct {
 	ahead     atomic.Int64 // how far Stripe's clock is ahead of ours, as a time.Duration
 }
 
-// New returns a Client for the API at base.
-func New(base, key string) *Client {
+// New returns a Client for the API at base. transport is nil for the network.
+func New(base, key string, transport http.RoundTripper) *Client {
 	noRedirects := func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
-	return &Client{base: strings.TrimSuffix(base, "/"), key: key, http: &http.Client{CheckRedirect: noRedirects, Timeout: attemptTimeout}}
+	return &Client{base: strings.TrimSuffix(base, "/"), key: key,
+		http: &http.Client{Transport: transport, CheckRedirect: noRedirects, Timeout: attemptTimeout}}
 }
 
 // Now returns Stripe's time, as its last answer gave it. Times that are sent to Stripe, or compared with its own, then
@@ -81,24 +82,18 @@ func (r *refusal) kind() fault.Kind {
 }
 
 // call makes a request, and repeats it if Stripe is busy or does not answer. out may be nil.
-func (c *Client) call(ctx context.Context, method, path string, form url.Values, out any) error {
-	idempotencyKey, pause := rand.Text(), firstPause
-	for attempt := 1; ; attempt++ {
-		err := c.attempt(ctx, method, path, form, idempotencyKey, out)
-		if err == nil || fault.KindOf(err) != fault.Unavailable || attempt == attempts {
-			return err
-		}
+func (c *Client) call(ctx context.Context, method, path string, form url.Values, out any) (err error) {
+	idempotencyKey := rand.Text()
+	due.Backoff{Min: firstPause, Max: 2 * firstPause}.Retry(ctx, func() bool {
+		err = c.attempt(ctx, method, path, form, idempotencyKey, out)
+
 		// Stripe replays a 500 for the same key. None of our writes does harm twice: a second refund is refused.
 		if r, answered := errors.AsType[*refusal](err); answered && r.status >= http.StatusInternalServerError {
 			idempotencyKey = rand.Text()
 		}
-		select {
-		case <-ctx.Done():
-			return err
-		case <-time.After(pause):
-			pause *= 4
-		}
-	}
+		return err == nil || fault.KindOf(err) != fault.Unavailable
+	})
+	return err
 }
 
 func (c *Client) attempt(ctx context.Context, method, path string, form url.Values, idempotencyKey string, out any) error {
