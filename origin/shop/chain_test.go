@@ -1,0 +1,134 @@
+package shop_test
+
+import (
+	"context"
+	"maps"
+	"math/big"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/shop/passes"
+	"github.com/streamgate/streamgate/origin/shop/sponsor"
+)
+
+const blockTime = 2 * time.Second
+
+// mintCost is what every transaction costs, in wei.
+const mintCost = 10
+
+// chain simulates one collection. It is a passes.Payer and a sponsor.Sender.
+type chain struct {
+	passes.Payer // it has no sales and no profiles
+	sponsor.Sender
+	now func() time.Time
+
+	mu      sync.Mutex // guards the rest
+	block   uint64
+	tokens  map[string]model.PassState
+	minted  map[string]model.Wallet
+	refusal error // of all transactions
+	outage  error // of all reads
+	reads   int
+}
+
+// set changes the chain, as somebody other than the origin does.
+func (c *chain) set(change func()) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	change()
+}
+
+// passesOf returns the passes in a wallet.
+func (c *chain) passesOf(w model.Wallet) []model.PassState {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return slices.DeleteFunc(slices.Collect(maps.Values(c.tokens)), func(p model.PassState) bool { return p.Owner != w })
+}
+
+// send changes a token with the next block.
+func (c *chain) send(log model.PaymentLog, id string, change func(*model.PassState)) (err error) {
+	c.set(func() { err = c.refusal })
+	if err != nil {
+		return err
+	}
+	if err := log.Signed(model.SignedTransaction{Raw: []byte("signed"), MaxCost: big.NewInt(mintCost)}); err != nil {
+		return err
+	}
+	log.Sent("0xaa")
+
+	time.AfterFunc(blockTime, func() { _ = log.Changed(c.mine(id, change)) }) // the Ledger's store never fails
+	return nil
+}
+
+func (c *chain) mine(id string, change func(*model.PassState)) model.Outcome {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+
+	token := c.tokens[id]
+	from := token.Owner
+	change(&token)
+	c.tokens[id] = token
+	c.block++
+
+	return model.Outcome{State: model.PaymentMined, Cost: big.NewInt(mintCost), Transaction: "0xaa", Block: c.block,
+		Transfers: []model.PassTransfer{{ID: id, From: from, To: token.Owner}}}
+}
+
+func (c *chain) Mint(_ context.Context, at model.PassAt, as model.PassState, log model.PaymentLog) error {
+	return c.send(log, at.ID, func(p *model.PassState) {
+		*p = as
+		c.minted[at.ID] = as.Owner
+	})
+}
+
+func (c *chain) Burn(_ context.Context, at model.PassAt, log model.PaymentLog) error {
+	return c.send(log, at.ID, func(p *model.PassState) { *p = model.PassState{} })
+}
+
+func (c *chain) Renew(_ context.Context, at model.PassAt, by time.Duration, log model.PaymentLog) error {
+	return c.send(log, at.ID, func(p *model.PassState) {
+		p.Expires = slices.MaxFunc([]time.Time{p.Expires, c.now()}, time.Time.Compare).Add(by)
+	})
+}
+
+func (c *chain) States(_ context.Context, _ model.Address, ids ...string) (all []model.PassState, _ model.BlockRef, _ error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+
+	c.reads++
+	for _, id := range ids {
+		all = append(all, c.tokens[id])
+	}
+	return all, model.BlockRef{Number: c.block, Time: c.now()}, c.outage
+}
+
+func (c *chain) Recipient(_ context.Context, at model.PassAt, _ uint64) (model.Wallet, error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.minted[at.ID], nil
+}
+
+func (*chain) Funds() model.Funds {
+	return model.Funds{Balance: big.NewInt(1e18), Reserve: new(big.Int), MintCost: big.NewInt(mintCost), ReadAt: time.Now()}
+}
+
+func (*chain) Roles(_ context.Context, _ model.Address, all ...model.Address) (map[model.Address]model.PassRoles, error) {
+	return map[model.Address]model.PassRoles{all[0]: {}}, nil
+}
+
+func (*chain) History(context.Context, model.Address, string, model.BlockRef) (model.PassHistory, error) {
+	return model.PassHistory{Burnt: map[string]bool{}}, nil
+}
+
+func (*chain) DeployMinter(context.Context, model.Address, model.PaymentLog) error {
+	return fault.New("test", fault.Unsupported, "no batches")
+}
+
+func (*chain) BlockTime() time.Duration                                                { return blockTime }
+func (*chain) PassCode(string, string, model.PassProfile) []byte                       { return nil }
+func (*chain) AddressOf(model.Hash, []byte) model.Address                              { return course }
+func (*chain) DeployImplementation(context.Context, model.PaymentLog) error            { return nil }
+func (*chain) DeployClone(context.Context, model.Hash, []byte, model.PaymentLog) error { return nil }

@@ -1,0 +1,201 @@
+package shop_test
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"maps"
+	"math/big"
+	"net/http"
+	"net/http/httptest"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"go.uber.org/zap"
+	"golang.org/x/sync/errgroup"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/node/demo/fakestripe"
+	"github.com/streamgate/streamgate/origin/media/crypt"
+	"github.com/streamgate/streamgate/origin/shop/cards"
+	"github.com/streamgate/streamgate/origin/shop/passes"
+	"github.com/streamgate/streamgate/origin/shop/sponsor"
+)
+
+const (
+	day     = 24 * time.Hour
+	chainID = 5
+	// month is long enough for Stripe to have charged a member again.
+	month = 31*day + 2*time.Hour
+)
+
+var course = model.Address{0xc0}
+
+// setup describes a world. The zero value has no limits, and polls Stripe once a day.
+type setup struct {
+	supply        uint64
+	mintingsADay  int64
+	poll          time.Duration
+	losesWebhooks bool
+}
+
+// world has the real passes, cards and ledger, with one collection whose passes last 30 days.
+type world struct {
+	setup
+	t      *testing.T
+	chain  *chain
+	stripe *fakestripe.Server
+	api    http.Handler // of Stripe
+	ledger *sponsor.Ledger
+
+	passRows, recordRows, cardRows *rows
+	passes                         *passes.Service
+	cards                          *cards.Service
+	stop                           func()
+
+	wallets      atomic.Int32
+	stripeIsDown atomic.Bool
+	stripeDelay  atomic.Int64 // a time.Duration
+
+	mu     sync.Mutex                 // guards the rest
+	calls  []string                   // the paths of the requests to Stripe
+	events map[string]model.EventType // by key
+}
+
+// simulate runs a test in a world whose time passes only when everything waits.
+func simulate(t *testing.T, s setup, test func(*world)) {
+	synctest.Test(t, func(t *testing.T) {
+		w := &world{setup: s, t: t, passRows: newRows(), recordRows: newRows(), cardRows: newRows(), events: map[string]model.EventType{}}
+
+		var err error
+		w.stripe, err = fakestripe.New(fakestripe.Config{URL: "http://localhost", Client: &http.Client{Transport: transport(w.takeWebhook)}})
+		w.must(err)
+		w.api = w.stripe.Handler()
+		w.chain = &chain{now: w.stripe.Now, tokens: map[string]model.PassState{}, minted: map[string]model.Wallet{}}
+		w.ledger, err = sponsor.NewLedger(sponsor.LedgerConfig{Store: newRows(), Chains: map[model.ChainID]sponsor.Sender{chainID: w.chain},
+			Daily: map[model.ChainID]*big.Int{chainID: big.NewInt(mintCost * cmp.Or(s.mintingsADay, 1e6))}, Log: zap.NewNop()})
+		w.must(err)
+
+		w.start()
+		defer func() { w.stop() }()
+		_, err = w.passes.Collections.Create(passes.NewCollection{Name: "Course", Supply: s.supply, Lasts: int64(30 * day / time.Second)})
+		w.must(err)
+		w.must(w.cards.Connect(t.Context(), fakestripe.Key, false))
+		w.wait(0)
+
+		test(w)
+	})
+}
+
+// start runs the shop from its stored rows.
+func (w *world) start() {
+	secrets, err := crypt.NewSealer(make([]byte, 32), "stripe")
+	w.must(err)
+	w.passes, err = passes.New(passes.Config{Payers: map[model.ChainID]passes.Payer{chainID: w.chain}, Chains: []model.ChainID{chainID},
+		Ledger: w.ledger, Limits: sponsor.NewLimits(1, 1), Store: w.passRows, Records: w.recordRows,
+		Key: []byte("key"), Tell: w.record, Log: zap.NewNop()})
+	w.must(err)
+	w.cards, err = cards.Open(cards.Config{Store: w.cardRows, Passes: w.passes, Secrets: secrets, Key: []byte("key"),
+		APIURL: "http://localhost", Transport: transport(w.callStripe), PublicURL: "https://localhost", PollInterval: cmp.Or(w.poll, day),
+		IsTestChain: func(model.ChainID) bool { return true }, Tell: w.record, Log: zap.NewNop()})
+	w.must(err)
+
+	ctx, cancel := context.WithCancel(w.t.Context())
+	var running errgroup.Group
+	running.Go(func() error { return w.passes.Run(ctx) })
+	running.Go(func() error { return w.cards.Run(ctx) })
+	running.Go(func() error { w.stripe.Run(ctx); return nil })
+	w.stop = func() {
+		cancel()
+		w.must(running.Wait())
+	}
+}
+
+// transport hands requests to a handler, without a network.
+type transport http.HandlerFunc
+
+func (handle transport) RoundTrip(r *http.Request) (*http.Response, error) {
+	answer := httptest.NewRecorder()
+	handle(answer, r.Clone(r.Context()))
+	return answer.Result(), nil
+}
+
+func (w *world) callStripe(answer http.ResponseWriter, r *http.Request) {
+	w.mu.Lock()
+	w.calls = append(w.calls, r.URL.Path)
+	w.mu.Unlock()
+
+	time.Sleep(time.Duration(w.stripeDelay.Load()))
+	if w.stripeIsDown.Load() {
+		answer.WriteHeader(http.StatusServiceUnavailable)
+		return
+	}
+	w.api.ServeHTTP(answer, r)
+}
+
+func (w *world) takeWebhook(answer http.ResponseWriter, r *http.Request) {
+	body, _ := io.ReadAll(r.Body) // it is in memory
+	if w.losesWebhooks || w.cards.Webhook(r.Header.Get("Stripe-Signature"), body) != nil {
+		answer.WriteHeader(http.StatusBadGateway)
+	}
+}
+
+// callsTo counts the requests to Stripe whose paths contain a text.
+func (w *world) callsTo(part string) int {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return len(slices.DeleteFunc(slices.Clone(w.calls), func(path string) bool { return !strings.Contains(path, part) }))
+}
+
+func (w *world) record(_ context.Context, events ...model.Event) error {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	for _, e := range events {
+		w.events[e.Key] = e.Type
+	}
+	return nil
+}
+
+func (w *world) wantEvents(kind model.EventType, want int) {
+	w.t.Helper()
+	w.mu.Lock()
+	defer w.mu.Unlock()
+
+	found := slices.DeleteFunc(slices.Collect(maps.Values(w.events)), func(other model.EventType) bool { return other != kind })
+	if len(found) != want {
+		w.t.Errorf("%d events %s, want %d", len(found), kind, want)
+	}
+}
+
+// wait lets simulated time pass, and then lets everything finish that is due.
+func (w *world) wait(d time.Duration) {
+	time.Sleep(d)
+	synctest.Wait()
+}
+
+// skip moves only the clocks of Stripe and the chain, which is quicker for months, and then waits for a block.
+func (w *world) skip(d time.Duration) {
+	w.must(w.stripe.Advance(d))
+	w.wait(blockTime)
+}
+
+func (w *world) must(err error) {
+	w.t.Helper()
+	if err != nil {
+		w.t.Fatal(err)
+	}
+}
+
+func (w *world) wantRefusal(err error, kind fault.Kind, text string) {
+	w.t.Helper()
+	if fault.KindOf(err) != kind || !strings.Contains(fmt.Sprint(err), text) {
+		w.t.Errorf("got %v, want %v with %q", err, kind, text)
+	}
+}
