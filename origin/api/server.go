@@ -142,7 +142,7 @@ func (p Parts) complete() bool {
 	}
 	// A nil pointer in an interface is not nil, so the pointers are compared one by one.
 	return !slices.Contains(required, nil) && p.Accounts != nil && p.Viewers != nil && p.Metrics != nil &&
-		p.Labels != nil && p.Passkeys != nil && p.Customers != nil && p.Viewings != nil && p.Traces != nil
+		p.Labels != nil && p.Passkeys != nil && p.Customers != nil && p.Viewings != nil && p.Traces != nil && (p.Cards == nil) == (p.Passes == nil)
 }
 
 // Server is the creators' API.

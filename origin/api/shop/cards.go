@@ -28,23 +28,19 @@ func (s *Handlers) getCards(w http.ResponseWriter, _ *http.Request) error {
 	return rest.Send(w, http.StatusOK, out)
 }
 
-// needCards returns an error that says what the operator must set up, unless passes can be sold by card.
-func (s *Handlers) needCards() error {
-	if s.Cards == nil {
-		return cmp.Or(s.whoPays(), fault.New("origin/api/shop.needCards", fault.Conflict, "this origin does not sell by card"))
-	}
-	return nil
-}
-
 // connectCards answers PUT /v1/cards {key, force}.
 func (s *Handlers) connectCards(w http.ResponseWriter, r *http.Request) error {
 	var in struct {
 		Key   string `json:"key"`
 		Force bool   `json:"force"`
 	}
-	if err := cmp.Or(s.needCards(), rest.ReadJSON(w, r, &in)); err != nil {
+	if err := s.whoPays(); err != nil {
 		return err
 	}
+	if err := rest.ReadJSON(w, r, &in); err != nil {
+		return err
+	}
+
 	if err := s.Cards.Connect(r.Context(), in.Key, in.Force); err != nil {
 		return err
 	}
@@ -56,7 +52,7 @@ func (s *Handlers) connectCards(w http.ResponseWriter, r *http.Request) error {
 
 // disconnectCards answers DELETE /v1/cards?force=.
 func (s *Handlers) disconnectCards(w http.ResponseWriter, r *http.Request) error {
-	if err := s.needCards(); err != nil {
+	if err := s.whoPays(); err != nil {
 		return err
 	}
 	if err := s.Cards.Disconnect(r.Context(), r.URL.Query().Get("force") == "true"); err != nil {
@@ -96,7 +92,7 @@ func (s *Handlers) listCardOrders(w http.ResponseWriter, r *http.Request) error 
 // changeCardOrder answers POST /v1/card_orders/{order}:refund and :settle.
 func (s *Handlers) changeCardOrder(change func(*cards.Service, context.Context, string) (cards.Order, error)) rest.Handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
-		if err := s.needCards(); err != nil {
+		if err := s.whoPays(); err != nil {
 			return err
 		}
 		o, err := change(s.Cards, r.Context(), r.PathValue("order"))

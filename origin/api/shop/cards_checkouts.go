@@ -19,11 +19,6 @@ func (s *Handlers) sellsByCard() error {
 	return nil
 }
 
-func (s *Handlers) checkoutRequest(w http.ResponseWriter, r *http.Request, in any) error {
-	w.Header().Set("Cache-Control", "no-store")
-	return cmp.Or(s.claimRequest(w, r, in), s.sellsByCard())
-}
-
 // shopBody is what anybody who knows a sale's id may learn. It names no video.
 type shopBody struct {
 	Pass          string      `json:"pass_name"`
@@ -42,47 +37,47 @@ type shopPrice struct {
 	cards.Terms
 }
 
+type saleRequest struct {
+	Sale string `json:"sale"`
+}
+
 // readCardSale answers POST /v1/checkouts:readSale {sale}, so that nobody makes a passkey in vain.
-func (s *Handlers) readCardSale(w http.ResponseWriter, r *http.Request) error {
-	var in struct {
-		Sale string `json:"sale"`
-	}
-	if err := s.checkoutRequest(w, r, &in); err != nil {
-		return err
-	}
+func (s *Handlers) readCardSale(w http.ResponseWriter, _ *http.Request, in saleRequest) error {
 	shop, err := s.Cards.Shop(in.Sale)
 	if err != nil {
 		return err
 	}
+
 	out := shopBody{Pass: shop.Collection.Name, Contract: evm.Checksum(shop.Collection.Contract), Prices: []shopPrice{},
 		SoldOut: shop.SoldOut, Paused: shop.Paused, Test: shop.Test, PortalURL: shop.PortalURL}
 	for _, sale := range shop.Sales {
 		out.Prices = append(out.Prices, shopPrice{sale.ID, sale.Terms})
 	}
+
 	out.Picture, _ = s.Labels.Picture(shop.Collection.Contract) // the page works without one
-	if domain, watch := s.Cluster.PasskeyDomain(); watch {
-		out.PasskeyDomain = domain
-	}
+	out.PasskeyDomain = s.passkeyDomain()
 	return rest.Send(w, http.StatusOK, out)
 }
 
+type checkoutRequest struct {
+	Sale    string `json:"sale"`
+	Video   string `json:"video"`
+	Earlier string `json:"earlier"`
+	recipientBody
+}
+
 // startCheckout answers POST /v1/checkouts {sale, video, earlier} with a recipient as for a claim.
-func (s *Handlers) startCheckout(w http.ResponseWriter, r *http.Request) error {
-	var in struct {
-		Sale    string `json:"sale"`
-		Video   string `json:"video"`
-		Earlier string `json:"earlier"`
-		recipientBody
-	}
-	err := s.checkoutRequest(w, r, &in)
-	to, bad := s.recipientOf(in.recipientBody)
-	if err = cmp.Or(err, bad); err != nil {
+func (s *Handlers) startCheckout(w http.ResponseWriter, r *http.Request, in checkoutRequest) error {
+	to, err := s.recipientOf(in.recipientBody)
+	if err != nil {
 		return err
 	}
+
 	video := model.VideoID(in.Video) // it only decides which video is listed first
 	if len(video) > rest.MaxID {
 		video = ""
 	}
+
 	out, err := s.Cards.Checkout(r.Context(),
 		cards.NewCheckout{Sale: in.Sale, To: to, Video: video, Earlier: in.Earlier, Client: fairshare.Client(r.RemoteAddr).String()})
 	if err != nil {
@@ -91,14 +86,12 @@ func (s *Handlers) startCheckout(w http.ResponseWriter, r *http.Request) error {
 	return rest.Send(w, http.StatusOK, out)
 }
 
+type receiptRequest struct {
+	Secret string `json:"secret"`
+}
+
 // readCheckout answers POST /v1/checkouts:read {secret}.
-func (s *Handlers) readCheckout(w http.ResponseWriter, r *http.Request) error {
-	var in struct {
-		Secret string `json:"secret"`
-	}
-	if err := s.checkoutRequest(w, r, &in); err != nil {
-		return err
-	}
+func (s *Handlers) readCheckout(w http.ResponseWriter, r *http.Request, in receiptRequest) error {
 	out, err := s.Cards.Receipt(r.Context(), in.Secret)
 	if err != nil {
 		return err

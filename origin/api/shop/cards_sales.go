@@ -1,7 +1,6 @@
 package shop
 
 import (
-	"cmp"
 	"context"
 	"net/http"
 	"slices"
@@ -14,25 +13,8 @@ import (
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
-func refOf(c passes.Collection) model.TokenRef {
-	return model.TokenRef{Chain: c.Chain, Contract: c.Contract}
-}
-
-// cardPassOf finds the {contract} of a request about sales by card. It reads the body unless in is nil.
-func (s *Handlers) cardPassOf(w http.ResponseWriter, r *http.Request, in any) (passes.Collection, error) {
-	contract, err := s.passRequest(w, r, in)
-	if err = cmp.Or(err, s.needCards()); err != nil {
-		return passes.Collection{}, err
-	}
-	return s.Passes.Collections.Get(contract)
-}
-
 // listCardSales answers GET /v1/passes/{contract}/card_sales.
-func (s *Handlers) listCardSales(w http.ResponseWriter, r *http.Request) error {
-	c, err := s.cardPassOf(w, r, nil)
-	if err != nil {
-		return err
-	}
+func (s *Handlers) listCardSales(w http.ResponseWriter, _ *http.Request, c passes.Collection) error {
 	out := struct {
 		cards.Figures
 		Offers int `json:"offers"`
@@ -45,22 +27,23 @@ func (s *Handlers) listCardSales(w http.ResponseWriter, r *http.Request) error {
 	return rest.Send(w, http.StatusOK, out)
 }
 
+type cardSaleRequest struct {
+	Price          string `json:"price"`
+	Every          string `json:"every"`
+	Lasts          int64  `json:"lasts_seconds"`
+	Tax            bool   `json:"tax"`
+	NoResale       bool   `json:"no_resale"`
+	PromotionCodes bool   `json:"promotion_codes"`
+}
+
 // sellByCard answers POST /v1/passes/{contract}/card_sales.
-func (s *Handlers) sellByCard(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) sellByCard(w http.ResponseWriter, r *http.Request, c passes.Collection, in cardSaleRequest) error {
 	const op = "origin/api/shop.sellByCard"
-	var in struct {
-		Price          string `json:"price"`
-		Every          string `json:"every"`
-		Lasts          int64  `json:"lasts_seconds"`
-		Tax            bool   `json:"tax"`
-		NoResale       bool   `json:"no_resale"`
-		PromotionCodes bool   `json:"promotion_codes"`
-	}
-	c, err := s.cardPassOf(w, r, &in)
-	price, bad := cards.ParsePrice(in.Price)
-	if err = cmp.Or(err, bad); err != nil {
+	price, err := cards.ParsePrice(in.Price)
+	if err != nil {
 		return err
 	}
+
 	terms := cards.Terms{Price: price, Every: in.Every, Lasts: in.Lasts, Tax: in.Tax, NoResale: in.NoResale, PromotionCodes: in.PromotionCodes}
 	if _, hasPasskeys := s.Cluster.PasskeyDomain(); in.NoResale && !hasPasskeys {
 		return fault.At(op, fault.Conflict, "/no_resale", "it sells only to passkeys, which do not work here: see 'streamgate doctor'")
@@ -72,10 +55,12 @@ func (s *Handlers) sellByCard(w http.ResponseWriter, r *http.Request) error {
 				"an expired pass would still open %.60q, so members could stop paying: sell a pass that expires, with the rule erc5643", videos[i].Title)
 		}
 	}
+
 	sale, err := s.Cards.Sell(r.Context(), c.Contract, terms)
 	if err != nil {
 		return err
 	}
+
 	rest.NoteDetail(r, map[string]string{"contract": c.Contract.String(), "price": price.String(), "every": in.Every})
 	out := struct {
 		cards.SaleFigures
@@ -88,16 +73,13 @@ func (s *Handlers) sellByCard(w http.ResponseWriter, r *http.Request) error {
 }
 
 // endCardSale answers POST /v1/passes/{contract}/card_sales/{sale}:end.
-func (s *Handlers) endCardSale(w http.ResponseWriter, r *http.Request) error {
-	c, err := s.cardPassOf(w, r, nil)
-	if err != nil {
-		return err
-	}
+func (s *Handlers) endCardSale(w http.ResponseWriter, r *http.Request, c passes.Collection) error {
 	rest.NoteDetail(r, map[string]string{"contract": c.Contract.String()})
 	if err := s.Cards.EndSale(c.Contract, r.PathValue("sale")); err != nil {
 		return err
 	}
-	_, err = s.offerByCard(r.Context(), c, false)
+
+	_, err := s.offerByCard(r.Context(), c, false)
 	return rest.NoContent(w, err)
 }
 

@@ -1,7 +1,6 @@
 package shop
 
 import (
-	"cmp"
 	"context"
 	"encoding/base64"
 	"encoding/hex"
@@ -52,14 +51,19 @@ func (s *Handlers) backsLink(m account.Maker) bool {
 	return s.Accounts.Valid(m, account.ToUse(account.VideosWrite))
 }
 
-func (s *Handlers) claimRequest(w http.ResponseWriter, r *http.Request, in any) error {
-	if err := cmp.Or(rest.RefuseForeignPage(r), rest.ReadJSON(w, r, in)); err != nil {
-		return err
-	}
+func (s *Handlers) hasLinks() error {
 	if s.Passes == nil {
-		return fault.New("origin/api/shop.claimRequest", fault.NotFound, "this origin has no claim links")
+		return fault.New("origin/api/shop.hasLinks", fault.NotFound, "this origin has no claim links")
 	}
 	return nil
+}
+
+// passkeyDomain is empty unless passkeys work on the watch page.
+func (s *Handlers) passkeyDomain() string {
+	if domain, watch := s.Cluster.PasskeyDomain(); watch {
+		return domain
+	}
+	return ""
 }
 
 // linkRequest names a link, and what its answer should have.
@@ -69,24 +73,15 @@ type linkRequest struct {
 	Video   model.VideoID `json:"video"` // is listed first
 }
 
-// readClaim answers POST /v1/claims:read {secret, picture, video}. It changes nothing.
-func (s *Handlers) readClaim(w http.ResponseWriter, r *http.Request) error {
-	var in linkRequest
-	if err := s.claimRequest(w, r, &in); err != nil {
-		return err
-	}
-	return s.sendClaim(w, r, in)
+type claimRequest struct {
+	linkRequest
+	recipientBody
 }
 
 // claim answers POST /v1/claims {secret, wallet} or {secret, passkey, credential_id, device_bound}.
-func (s *Handlers) claim(w http.ResponseWriter, r *http.Request) error {
-	var in struct {
-		linkRequest
-		recipientBody
-	}
-	err := s.claimRequest(w, r, &in)
-	to, bad := s.recipientOf(in.recipientBody)
-	if err = cmp.Or(err, bad); err != nil {
+func (s *Handlers) claim(w http.ResponseWriter, r *http.Request, in claimRequest) error {
+	to, err := s.recipientOf(in.recipientBody)
+	if err != nil {
 		return err
 	}
 	if err := s.Passes.Claims.Claim(in.Secret, to, s.backsLink); err != nil {
@@ -125,19 +120,20 @@ func (s *Handlers) recipientOf(in recipientBody) (to passes.Recipient, err error
 	return to, nil
 }
 
+type moveRequest struct {
+	linkRequest
+	recipientBody
+	Nonce     string `json:"nonce"`
+	Signature string `json:"signature"`
+}
+
 // moveClaim answers POST /v1/claims:move {secret, nonce, signature} with a recipient as for a claim.
-func (s *Handlers) moveClaim(w http.ResponseWriter, r *http.Request) error {
-	var in struct {
-		linkRequest
-		recipientBody
-		Nonce     string `json:"nonce"`
-		Signature string `json:"signature"`
-	}
-	err := s.claimRequest(w, r, &in)
-	to, bad := s.recipientOf(in.recipientBody)
-	if err = cmp.Or(err, bad); err != nil {
+func (s *Handlers) moveClaim(w http.ResponseWriter, r *http.Request, in moveRequest) error {
+	to, err := s.recipientOf(in.recipientBody)
+	if err != nil {
 		return err
 	}
+
 	signature, _ := hex.DecodeString(strings.TrimPrefix(in.Signature, "0x")) // Move refuses a broken one
 	// Not the host of the request, which the caller chooses.
 	page := strings.TrimSuffix(strings.ToLower(s.PublicURL), ":443")
@@ -147,6 +143,7 @@ func (s *Handlers) moveClaim(w http.ResponseWriter, r *http.Request) error {
 	return s.sendClaim(w, r, in.linkRequest)
 }
 
+// sendClaim answers POST /v1/claims:read {secret, picture, video}, and ends the other requests for a link. It changes nothing.
 func (s *Handlers) sendClaim(w http.ResponseWriter, r *http.Request, in linkRequest) error {
 	ctx, cancel := context.WithTimeout(r.Context(), orderWait)
 	defer cancel()
@@ -182,6 +179,5 @@ func (s *Handlers) sendClaim(w http.ResponseWriter, r *http.Request, in linkRequ
 	if domain, watch := s.Cluster.PasskeyDomain(); watch || out.MoveNonce != "" { // a move needs no edge
 		out.PasskeyDomain = domain
 	}
-	w.Header().Set("Cache-Control", "no-store")
 	return rest.Send(w, http.StatusOK, out)
 }

@@ -42,19 +42,17 @@ func (s *Handlers) offeredSale(ctx context.Context, in freeSaleBody) (model.Sale
 }
 
 // readFreeOffer answers POST /v1/claims:readFree {video, sale}, so that nobody makes a passkey in vain.
-func (s *Handlers) readFreeOffer(w http.ResponseWriter, r *http.Request) error {
-	var in freeSaleBody
-	if err := s.claimRequest(w, r, &in); err != nil {
-		return err
-	}
+func (s *Handlers) readFreeOffer(w http.ResponseWriter, r *http.Request, in freeSaleBody) error {
 	ref, err := s.offeredSale(r.Context(), in)
 	if err != nil {
 		return err
 	}
+
 	offer, err := s.Passes.Claims.FreeOffer(ref)
 	if err != nil {
 		return err
 	}
+
 	out := struct {
 		Pass          string `json:"pass_name"`
 		Picture       []byte `json:"picture,omitempty"`
@@ -62,43 +60,42 @@ func (s *Handlers) readFreeOffer(w http.ResponseWriter, r *http.Request) error {
 		PasskeyDomain string `json:"passkey_domain,omitempty"`
 	}{Pass: offer.Name, Lasts: offer.Lasts}
 	out.Picture, _ = s.Labels.Picture(offer.Contract) // the page works without one
-	if domain, watch := s.Cluster.PasskeyDomain(); watch {
-		out.PasskeyDomain = domain
-	}
+	out.PasskeyDomain = s.passkeyDomain()
 	return rest.Send(w, http.StatusOK, out)
+}
+
+type freeRequest struct {
+	freeSaleBody
+	recipientBody
+	RequestID string `json:"request_id"`
 }
 
 // claimFree answers POST /v1/claims:free {video, sale, request_id, passkey, credential_id, device_bound} with the secret
 // of the pass's link.
-func (s *Handlers) claimFree(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) claimFree(w http.ResponseWriter, r *http.Request, in freeRequest) error {
 	const op = "origin/api/shop.claimFree"
-	var in struct {
-		freeSaleBody
-		recipientBody
-		RequestID string `json:"request_id"`
-	}
-	if err := s.claimRequest(w, r, &in); err != nil {
-		return err
-	}
 	switch {
 	case in.Passkey == "":
 		return fault.At(op, fault.Invalid, "/passkey", "missing; wallets claim on the video's page")
 	case len(in.RequestID) < minRequestID || len(in.RequestID) > maxRequestID:
 		return fault.At(op, fault.Invalid, "/request_id", "want %d to %d random characters", minRequestID, maxRequestID)
 	}
+
 	to, err := s.recipientOf(in.recipientBody)
 	if err != nil {
 		return err
 	}
+
 	ref, err := s.offeredSale(r.Context(), in.freeSaleBody)
 	if err != nil {
 		return err
 	}
+
 	secret, err := s.Passes.Claims.ClaimFree(r.Context(),
 		passes.FreeClaim{Sale: ref, To: to.Passkey, Request: in.RequestID, Client: fairshare.Client(r.RemoteAddr).String()})
 	if err != nil {
 		return err
 	}
-	w.Header().Set("Cache-Control", "no-store")
+
 	return rest.Send(w, http.StatusOK, map[string]string{"secret": secret})
 }

@@ -1,7 +1,6 @@
 package shop
 
 import (
-	"cmp"
 	"net/http"
 	"strings"
 
@@ -27,14 +26,12 @@ func (s *Handlers) recoveryPage(w http.ResponseWriter, r *http.Request) error {
 	return s.ClaimPage(w, r)
 }
 
+type resendRequest struct {
+	Mail string `json:"mail"`
+}
+
 // resendLinks answers POST /v1/claims:resend {mail}, in the same way for every address.
-func (s *Handlers) resendLinks(w http.ResponseWriter, r *http.Request) error {
-	var in struct {
-		Mail string `json:"mail"`
-	}
-	if err := cmp.Or(s.offersRecovery(), s.claimRequest(w, r, &in)); err != nil {
-		return err
-	}
+func (s *Handlers) resendLinks(w http.ResponseWriter, r *http.Request, in resendRequest) error {
 	address := strings.TrimSpace(in.Mail)
 	if len(address) > walletlist.MaxEmail || !walletlist.IsEmail(address) {
 		return fault.At("origin/api/shop.resendLinks", fault.Invalid, "/mail", "want one email address")
@@ -51,14 +48,12 @@ type recoveredPass struct {
 	URL  string `json:"url,omitempty"`
 }
 
+type tokenRequest struct {
+	Token string `json:"token"`
+}
+
 // readRecovery answers POST /v1/claims:readRecovery {token}. It changes nothing.
-func (s *Handlers) readRecovery(w http.ResponseWriter, r *http.Request) error {
-	var in struct {
-		Token string `json:"token"`
-	}
-	if err := cmp.Or(s.offersRecovery(), s.claimRequest(w, r, &in)); err != nil {
-		return err
-	}
+func (s *Handlers) readRecovery(w http.ResponseWriter, _ *http.Request, in tokenRequest) error {
 	all, err := s.Passes.Buyers.Recoverable(in.Token)
 	if err != nil {
 		return err
@@ -66,17 +61,18 @@ func (s *Handlers) readRecovery(w http.ResponseWriter, r *http.Request) error {
 	return s.sendRecovery(w, all, func(passes.Order) string { return "" })
 }
 
+type recoverRequest struct {
+	Token string `json:"token"`
+	recipientBody
+}
+
 // recoverPasses answers POST /v1/claims:recover {token, passkey, credential_id, device_bound}.
-func (s *Handlers) recoverPasses(w http.ResponseWriter, r *http.Request) error {
-	var in struct {
-		Token string `json:"token"`
-		recipientBody
-	}
-	err := cmp.Or(s.offersRecovery(), s.claimRequest(w, r, &in))
-	to, bad := s.recipientOf(in.recipientBody)
-	if err = cmp.Or(err, bad); err != nil {
+func (s *Handlers) recoverPasses(w http.ResponseWriter, r *http.Request, in recoverRequest) error {
+	to, err := s.recipientOf(in.recipientBody)
+	if err != nil {
 		return err
 	}
+
 	moved, err := s.Mail.Recover(in.Token, to)
 	if err != nil {
 		return err
@@ -92,9 +88,6 @@ func (s *Handlers) sendRecovery(w http.ResponseWriter, all []passes.Purchase, li
 	for _, p := range all {
 		out.Passes = append(out.Passes, recoveredPass{p.PassName, linkOf(p.Order)})
 	}
-	if domain, watch := s.Cluster.PasskeyDomain(); watch {
-		out.PasskeyDomain = domain
-	}
-	w.Header().Set("Cache-Control", "no-store")
+	out.PasskeyDomain = s.passkeyDomain()
 	return rest.Send(w, http.StatusOK, out)
 }

@@ -1,7 +1,6 @@
 package shop
 
 import (
-	"cmp"
 	"context"
 	"math"
 	"net/http"
@@ -11,6 +10,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/mail"
@@ -49,30 +49,35 @@ func (s *Handlers) linkOf(r *http.Request, o passes.Order) claimLink {
 	return claimLink{orderBody: s.orderOf(o), URL: s.PageURL(r) + "claim#" + o.Secret}
 }
 
+type newLinkRequest struct {
+	passes.NewOrder
+	Mail  string    `json:"mail"`
+	Until time.Time `json:"paid_until"`
+}
+
 // makeClaimLink answers POST /v1/passes/{contract}/claim_links {order_id, name, email, mail, lasts_seconds or
 // paid_until, again}.
-func (s *Handlers) makeClaimLink(w http.ResponseWriter, r *http.Request) error {
-	var in struct {
-		passes.NewOrder
-		Mail  string    `json:"mail"`
-		Until time.Time `json:"paid_until"`
+func (s *Handlers) makeClaimLink(w http.ResponseWriter, r *http.Request, contract model.Address, in newLinkRequest) error {
+	if !in.Until.IsZero() {
+		if in.Lasts != 0 || in.Until.After(time.Now().AddDate(99, 0, 0)) {
+			return fault.At("origin/api/shop.makeClaimLink", fault.Invalid, "/paid_until", "want a time within 99 years, and no lasts_seconds")
+		}
+		in.PaidUntil = in.Until.UTC().Truncate(time.Second)
 	}
-	contract, err := s.passRequest(w, r, &in)
-	if err == nil && !in.Until.IsZero() {
-		in.PaidUntil, err = in.Until.UTC().Truncate(time.Second), checkPaidUntil(in.Until, in.Lasts)
-	}
+
 	address := strings.TrimSpace(in.Mail)
-	if err == nil && address != "" {
-		err = s.checkRecipient(address)
+	if address != "" {
+		if err := s.checkRecipient(address); err != nil {
+			return err
+		}
 		in.Email = address
 	}
-	if err != nil {
-		return err
-	}
+
 	made, err := s.Passes.Orders.Links(contract, account.CallerOf(r.Context()).Maker(), in.NewOrder)
 	if err != nil {
 		return err
 	}
+
 	// A shop repeats its webhooks, also after a refund or after the creator has replaced the link.
 	if address != "" && canBeMailed(made[0]) && !made[0].Withheld {
 		if made[0].Replaced { // it keeps the address that the creator gave it
@@ -82,6 +87,7 @@ func (s *Handlers) makeClaimLink(w http.ResponseWriter, r *http.Request) error {
 			return err
 		}
 	}
+
 	notePass(r, contract, "token_id", made[0].Token)
 	out := s.linkOf(r, made[0])
 	if made[0].State == passes.OrderOpen {
@@ -90,58 +96,41 @@ func (s *Handlers) makeClaimLink(w http.ResponseWriter, r *http.Request) error {
 	return rest.Send(w, http.StatusOK, out)
 }
 
-func checkPaidUntil(until time.Time, lasts int64) error {
-	if lasts != 0 || until.After(time.Now().AddDate(99, 0, 0)) {
-		return fault.At("origin/api/shop.checkPaidUntil", fault.Invalid, "/paid_until", "want a time within 99 years, and no lasts_seconds")
-	}
-	return nil
+type orderRequest struct {
+	ID string `json:"order_id"`
 }
 
 // cancelClaimLink answers POST /v1/passes/{contract}/claim_links:cancel {order_id}.
-func (s *Handlers) cancelClaimLink(w http.ResponseWriter, r *http.Request) error {
-	var in struct {
-		ID string `json:"order_id"`
-	}
-	contract, err := s.passRequest(w, r, &in)
-	if err != nil {
-		return err
-	}
+func (s *Handlers) cancelClaimLink(w http.ResponseWriter, r *http.Request, contract model.Address, in orderRequest) error {
 	ctx, cancel := context.WithTimeout(r.Context(), orderWait)
 	defer cancel()
 	o, err := s.Passes.Orders.Cancel(ctx, contract, in.ID)
 	if err != nil {
 		return err
 	}
+
 	notePass(r, contract, "token_id", o.Token)
 	return rest.Send(w, http.StatusOK, s.orderOf(o))
 }
 
 // replaceClaimLink answers POST /v1/passes/{contract}/claim_links:replace {order_id}.
-func (s *Handlers) replaceClaimLink(w http.ResponseWriter, r *http.Request) error {
-	var in struct {
-		ID string `json:"order_id"`
-	}
-	contract, err := s.passRequest(w, r, &in)
-	if err != nil {
-		return err
-	}
+func (s *Handlers) replaceClaimLink(w http.ResponseWriter, r *http.Request, contract model.Address, in orderRequest) error {
 	o, err := s.Passes.Orders.Replace(contract, account.CallerOf(r.Context()).Maker(), in.ID)
 	if err != nil {
 		return err
 	}
+
 	notePass(r, contract, "token_id", o.Token)
 	return rest.Send(w, http.StatusOK, s.linkOf(r, o))
 }
 
+type eraseRequest struct {
+	Token string `json:"token_id"`
+}
+
 // eraseClaimLink answers POST /v1/passes/{contract}/claim_links:erase {token_id}.
-func (s *Handlers) eraseClaimLink(w http.ResponseWriter, r *http.Request) error {
-	var in struct {
-		Token string `json:"token_id"`
-	}
-	contract, err := s.passRequest(w, r, &in)
-	if err == nil {
-		err = s.Passes.Buyers.EraseOrder(contract, in.Token)
-	}
+func (s *Handlers) eraseClaimLink(w http.ResponseWriter, r *http.Request, contract model.Address, in eraseRequest) error {
+	err := s.Passes.Buyers.EraseOrder(contract, in.Token)
 	if err == nil {
 		notePass(r, contract, "token_id", in.Token)
 	}
@@ -149,16 +138,17 @@ func (s *Handlers) eraseClaimLink(w http.ResponseWriter, r *http.Request) error 
 }
 
 // listClaimLinks answers GET /v1/passes/{contract}/claim_links?q=&state=&mail_state=, newest first and without the links.
-func (s *Handlers) listClaimLinks(w http.ResponseWriter, r *http.Request) error {
-	contract, err := s.passRequest(w, r, nil)
-	size, token, bad := rest.PageQuery(r, "q", "state", "mail_state")
-	if err = cmp.Or(err, bad); err != nil {
+func (s *Handlers) listClaimLinks(w http.ResponseWriter, r *http.Request, contract model.Address) error {
+	size, token, err := rest.PageQuery(r, "q", "state", "mail_state")
+	if err != nil {
 		return err
 	}
+
 	all, err := s.Passes.Orders.Of(contract)
 	if err != nil {
 		return err
 	}
+
 	counts, q, state := map[passes.OrderState]int{}, r.URL.Query().Get("q"), r.URL.Query().Get("state")
 	mailCounts, mailState := map[mail.State]int{}, mail.State(r.URL.Query().Get("mail_state"))
 	all = slices.DeleteFunc(all, func(o passes.Order) bool {
@@ -179,10 +169,12 @@ func (s *Handlers) listClaimLinks(w http.ResponseWriter, r *http.Request) error 
 	if err != nil {
 		return err
 	}
+
 	orders := make([]orderBody, len(page))
 	for i, o := range page {
 		orders[i] = s.orderOf(o)
 	}
+
 	more := map[string]any{"counts": counts}
 	if len(mailCounts) > 0 {
 		more["mail_counts"] = mailCounts

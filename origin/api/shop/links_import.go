@@ -71,10 +71,9 @@ func (a *importAnswer) notice(o walletlist.Order, reason string) {
 }
 
 // importClaimLinks answers POST /v1/passes/{contract}/claim_links:import. The body is a list.
-func (s *Handlers) importClaimLinks(w http.ResponseWriter, r *http.Request) error {
-	contract, err := s.passRequest(w, r, nil)
-	in, bad := readImportRequest(r.URL.Query())
-	if err = cmp.Or(err, bad); err != nil {
+func (s *Handlers) importClaimLinks(w http.ResponseWriter, r *http.Request, contract model.Address) error {
+	in, err := readImportRequest(r.URL.Query())
+	if err != nil {
 		return err
 	}
 	if in.mail {
@@ -82,23 +81,28 @@ func (s *Handlers) importClaimLinks(w http.ResponseWriter, r *http.Request) erro
 			return err
 		}
 	}
+
 	raw, err := rest.ReadList(w, r)
 	if err != nil {
 		return err
 	}
+
 	var out importAnswer
 	if out.Orders, err = walletlist.ReadOrders(raw, in.OrderOptions); err != nil {
 		return err
 	}
+
 	matches, err := s.matchOrders(contract, &out)
 	if err != nil {
 		return err
 	}
+
 	out.noticeKeptTerms(matches, in.lasts)
 	wanted := make([]passes.NewOrder, len(out.Listed))
 	for i, o := range out.Listed {
 		wanted[i] = passes.NewOrder{ID: o.ID, Name: o.Name, Email: o.Email, Lasts: in.lasts, PaidUntil: o.PaidUntil}
 	}
+
 	var made []passes.Order
 	if in.dryRun {
 		out.Warning = s.Passes.Payments.LinksWarning(contract, wanted...)
@@ -108,6 +112,7 @@ func (s *Handlers) importClaimLinks(w http.ResponseWriter, r *http.Request) erro
 		}
 		out.Warning = s.Passes.Payments.LinksWarning(contract)
 	}
+
 	detail := map[string]string{"contract": contract.String(), "links": strconv.Itoa(len(made))}
 	if in.renew {
 		renewed, err := s.renewListed(r.Context(), contract, &out, matches, in.dryRun)
@@ -126,10 +131,12 @@ func (s *Handlers) importClaimLinks(w http.ResponseWriter, r *http.Request) erro
 			detail["emails"] = strconv.Itoa(*out.Emails)
 		}
 	}
+
 	rest.NoteDetail(r, detail)
 	if !in.dryRun {
 		out.CSV = s.linksFile(r, out.Listed, made)
 	}
+
 	slices.SortStableFunc(out.Notes, func(a, b textfile.Note) int { return a.Line - b.Line })
 	return rest.Send(w, http.StatusOK, out)
 }

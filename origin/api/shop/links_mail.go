@@ -50,26 +50,29 @@ func (s *Handlers) mailLink(contract model.Address, id, address string, again bo
 	return o, err
 }
 
+type mailRequest struct {
+	ID   string `json:"order_id"`
+	Mail string `json:"mail"`
+}
+
 // mailClaimLink answers POST /v1/passes/{contract}/claim_links:mail {order_id, mail?}.
-func (s *Handlers) mailClaimLink(w http.ResponseWriter, r *http.Request) error {
-	var in struct {
-		ID   string `json:"order_id"`
-		Mail string `json:"mail"`
-	}
-	contract, err := s.passRequest(w, r, &in)
-	if err = cmp.Or(err, s.needMail()); err != nil {
+func (s *Handlers) mailClaimLink(w http.ResponseWriter, r *http.Request, contract model.Address, in mailRequest) error {
+	if err := s.needMail(); err != nil {
 		return err
 	}
+
 	in.Mail = strings.TrimSpace(in.Mail)
 	if in.Mail != "" {
 		if err := s.checkRecipient(in.Mail); err != nil {
 			return err
 		}
 	}
+
 	o, err := s.mailLink(contract, in.ID, in.Mail, true)
 	if err != nil {
 		return err
 	}
+
 	notePass(r, contract, "token_id", o.Token)
 	return rest.Send(w, http.StatusAccepted, s.orderOf(o))
 }
@@ -118,16 +121,17 @@ func (s *Handlers) recoveryByMail(value string) (bool, error) {
 	return false, fault.At("origin/api/shop.recoveryByMail", fault.Invalid, "/recovery", "%.20q: want mail or off", value)
 }
 
+type recoverySetting struct {
+	Recovery string `json:"recovery"`
+}
+
 // setRecovery answers POST /v1/passes/{contract}:setRecovery {recovery}.
-func (s *Handlers) setRecovery(w http.ResponseWriter, r *http.Request) error {
-	var in struct {
-		Recovery string `json:"recovery"`
-	}
-	contract, err := s.passRequest(w, r, &in)
-	byMail, bad := s.recoveryByMail(in.Recovery)
-	if err = cmp.Or(err, bad); err != nil {
+func (s *Handlers) setRecovery(w http.ResponseWriter, r *http.Request, contract model.Address, in recoverySetting) error {
+	byMail, err := s.recoveryByMail(in.Recovery)
+	if err != nil {
 		return err
 	}
+
 	notePass(r, contract, "recovery", in.Recovery)
 	c, err := s.Passes.Collections.SetRecovery(contract, byMail)
 	if err != nil {

@@ -55,15 +55,7 @@ type offerAnswer struct {
 }
 
 // putOffer answers PUT /v1/videos/{video}/offer {url, words, sales}.
-func (s *Handlers) putOffer(w http.ResponseWriter, r *http.Request) error {
-	id, err := rest.VideoID(r)
-	if err != nil {
-		return err
-	}
-	var in offerFields
-	if err := rest.ReadJSON(w, r, &in); err != nil {
-		return err
-	}
+func (s *Handlers) putOffer(w http.ResponseWriter, r *http.Request, id model.VideoID, in offerFields) error {
 	offer, err := in.offer()
 	if err != nil {
 		return err
@@ -74,10 +66,12 @@ func (s *Handlers) putOffer(w http.ResponseWriter, r *http.Request) error {
 	if err := s.checkTestOffer(r.Context(), id, offer.Sales); err != nil {
 		return err
 	}
+
 	warnings, err := s.checkSales(r.Context(), offer.Sales)
 	if err != nil {
 		return err
 	}
+
 	v, err := s.Videos.SetOffer(r.Context(), id, &offer)
 	if err != nil {
 		return err
@@ -157,11 +151,7 @@ func (s *Handlers) checkSales(ctx context.Context, refs []model.SaleRef) (out []
 }
 
 // getOffer answers GET /v1/videos/{video}/offer.
-func (s *Handlers) getOffer(w http.ResponseWriter, r *http.Request) error {
-	id, err := rest.VideoID(r)
-	if err != nil {
-		return err
-	}
+func (s *Handlers) getOffer(w http.ResponseWriter, r *http.Request, id model.VideoID) error {
 	v, err := s.Videos.Get(r.Context(), id)
 	if err != nil {
 		return err
@@ -183,12 +173,8 @@ func (s *Handlers) getOffer(w http.ResponseWriter, r *http.Request) error {
 }
 
 // deleteOffer answers DELETE /v1/videos/{video}/offer.
-func (s *Handlers) deleteOffer(w http.ResponseWriter, r *http.Request) error {
-	id, err := rest.VideoID(r)
-	if err != nil {
-		return err
-	}
-	_, err = s.Videos.SetOffer(r.Context(), id, nil)
+func (s *Handlers) deleteOffer(w http.ResponseWriter, r *http.Request, id model.VideoID) error {
+	_, err := s.Videos.SetOffer(r.Context(), id, nil)
 	return rest.NoContent(w, err)
 }
 

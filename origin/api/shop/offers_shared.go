@@ -15,34 +15,23 @@ func (s *Handlers) offerOwner(r *http.Request) (catalog.OfferOwner, error) {
 		one, err := s.GetSeries(r.Context(), model.SeriesID(r.PathValue("series")))
 		return catalog.OfSeries(one.ID), err
 	}
-	pass, _, err := s.passOf(r)
+	pass, err := s.passOf(r)
 	rest.NoteDetail(r, map[string]string{"contract": pass.Contract.String()})
 	return catalog.OfPass(pass), err
 }
 
 // getSharedOffer answers GET /v1/series/{series}/offer and GET /v1/passes/{contract}/offer?chain=.
-func (s *Handlers) getSharedOffer(w http.ResponseWriter, r *http.Request) error {
-	owner, err := s.offerOwner(r)
-	if err != nil {
-		return err
-	}
+func (s *Handlers) getSharedOffer(w http.ResponseWriter, _ *http.Request, owner catalog.OfferOwner) error {
 	return rest.Send(w, http.StatusOK, s.Offers.SharedOffer(owner))
 }
 
 // patchSharedOffer answers PATCH on the same paths, {url, words, sales}. What it does not name stays.
-func (s *Handlers) patchSharedOffer(w http.ResponseWriter, r *http.Request) error {
-	owner, err := s.offerOwner(r)
-	if err != nil {
-		return err
-	}
-	var in offerFields
-	if err := rest.ReadJSON(w, r, &in); err != nil {
-		return err
-	}
+func (s *Handlers) patchSharedOffer(w http.ResponseWriter, r *http.Request, owner catalog.OfferOwner, in offerFields) error {
 	given, err := in.offer()
 	if err != nil {
 		return err
 	}
+
 	edit := func(o *model.Offer) {
 		if in.URL.Given {
 			o.URL = given.URL
@@ -54,6 +43,7 @@ func (s *Handlers) patchSharedOffer(w http.ResponseWriter, r *http.Request) erro
 			o.Sales = given.Sales
 		}
 	}
+
 	next := s.Offers.SharedOffer(owner)
 	edit(&next)
 	if next.URL == "" && next.Words != "" {
@@ -62,10 +52,12 @@ func (s *Handlers) patchSharedOffer(w http.ResponseWriter, r *http.Request) erro
 	if err := checkOffer(next); err != nil && !next.IsZero() {
 		return err
 	}
+
 	warnings, err := s.checkSales(r.Context(), given.Sales)
 	if err != nil {
 		return err
 	}
+
 	stored, err := s.Offers.EditOffer(r.Context(), owner, edit)
 	if err != nil {
 		return err

@@ -5,11 +5,11 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
-	"strconv"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/internal/model/paystatus"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/passes"
@@ -47,61 +47,15 @@ func (s *Handlers) collectionOf(c passes.Collection) collectionBody {
 	return out
 }
 
-// whoPays returns an error that says what the operator must set up, unless somebody pays for passes.
-func (s *Handlers) whoPays() error {
-	if s.Passes == nil {
-		return fault.New("origin/api/shop.whoPays", fault.Conflict, "passes are not sponsored here: the operator must set origin.claims.key_file and origin.claims.daily_limits. "+
-			"You can also make passes with a key of your own: streamgate contract deploy access-pass")
-	}
-	return nil
-}
-
-// passRequest returns the {contract} of a request that needs the operator's key. It reads the body unless in is nil.
-func (s *Handlers) passRequest(w http.ResponseWriter, r *http.Request, in any) (model.Address, error) {
-	contract, err := rest.WalletOf("contract", r.PathValue("contract"))
-	if err = cmp.Or(s.whoPays(), err); err == nil && in != nil {
-		err = rest.ReadJSON(w, r, in)
-	}
-	return contract, err
-}
-
-// passOf finds {contract}: a collection that was made here, or else a contract on ?chain= that a gate names.
-func (s *Handlers) passOf(r *http.Request) (model.TokenRef, *passes.Collection, error) {
-	contract, err := rest.WalletOf("contract", r.PathValue("contract"))
-	if err != nil {
-		return model.TokenRef{}, nil, err
-	}
-	if s.Passes != nil {
-		if c, err := s.Passes.Collections.Get(contract); err == nil {
-			return model.TokenRef{Chain: c.Chain, Contract: contract}, &c, nil
-		}
-	}
-	chain, _ := strconv.ParseUint(r.URL.Query().Get("chain"), 10, 64) // no gate names chain 0
-	ref := model.TokenRef{Chain: model.ChainID(chain), Contract: contract}
-	if len(s.Cluster.PassVideos(ref)) == 0 {
-		err = fault.New("origin/api/shop.passOf", fault.NotFound,
-			"this origin did not deploy %s: for another contract that a gate names, give its chain", evm.Checksum(contract))
-	}
-	return ref, nil, err
-}
-
-// notePass sets the detail of the audit line. It must name no person, wallet or order.
-func notePass(r *http.Request, contract model.Address, name, value string) {
-	rest.NoteDetail(r, map[string]string{"contract": contract.String(), name: value})
-}
-
 // getPass answers GET /v1/passes/{contract}?chain=.
-func (s *Handlers) getPass(w http.ResponseWriter, r *http.Request) error {
-	ref, own, err := s.passOf(r)
-	if err != nil {
-		return err
-	}
+func (s *Handlers) getPass(w http.ResponseWriter, _ *http.Request, ref model.TokenRef) error {
 	videos := s.Cluster.PassVideos(ref)
 	out := map[string]any{"chain": ref.Chain, "contract": evm.Checksum(ref.Contract),
 		"has_picture": s.Labels.HasPicture(ref.Contract), "currencies": rest.Listed(s.Cluster.Currencies(ref.Chain)),
 		"video_count": len(videos), "videos": rest.Listed(videos[:min(len(videos), rest.MaxPage)])}
-	if own != nil {
-		out["collection"] = s.collectionOf(*own)
+	if s.isOwn(ref) {
+		c, _ := s.Passes.Collections.Get(ref.Contract) // collections are never removed
+		out["collection"] = s.collectionOf(c)
 		out["sends_mail"] = s.Mail != nil
 	}
 	return rest.Send(w, http.StatusOK, out)
@@ -157,11 +111,7 @@ func (s *Handlers) createPasses(w http.ResponseWriter, r *http.Request) error {
 }
 
 // retryPasses answers POST /v1/passes/{contract}:retry.
-func (s *Handlers) retryPasses(w http.ResponseWriter, r *http.Request) error {
-	contract, err := s.passRequest(w, r, nil)
-	if err != nil {
-		return err
-	}
+func (s *Handlers) retryPasses(w http.ResponseWriter, r *http.Request, contract model.Address) error {
 	rest.NoteDetail(r, map[string]string{"contract": contract.String()})
 	c, err := s.Passes.Collections.Retry(contract)
 	if err != nil {
@@ -170,25 +120,28 @@ func (s *Handlers) retryPasses(w http.ResponseWriter, r *http.Request) error {
 	return rest.Send(w, http.StatusAccepted, s.collectionOf(c))
 }
 
+type giftRequest struct {
+	Wallets []string          `json:"wallets"`
+	Names   map[string]string `json:"names"`
+	Lasts   int64             `json:"lasts_seconds"`
+}
+
 // givePasses answers POST /v1/passes/{contract}:give {wallets, names, lasts_seconds}.
-func (s *Handlers) givePasses(w http.ResponseWriter, r *http.Request) error {
-	var in struct {
-		Wallets []string          `json:"wallets"`
-		Names   map[string]string `json:"names"`
-		Lasts   int64             `json:"lasts_seconds"`
-	}
-	contract, err := s.passRequest(w, r, &in)
-	names, bad := namesOf(in.Names)
-	if err = cmp.Or(err, bad); err != nil {
+func (s *Handlers) givePasses(w http.ResponseWriter, r *http.Request, contract model.Address, in giftRequest) error {
+	names, err := namesOf(in.Names)
+	if err != nil {
 		return err
 	}
+
 	for i := range in.Wallets {
 		in.Wallets[i] = evm.Tidy(in.Wallets[i])
 	}
+
 	wallets, err := rest.WalletsOf(in.Wallets)
 	if err != nil {
 		return err
 	}
+
 	seen := map[model.Wallet]bool{{}: true} // nobody owns the zero address
 	wallets = slices.DeleteFunc(wallets, func(w model.Wallet) bool {
 		repeated := seen[w]
@@ -208,11 +161,7 @@ func (s *Handlers) givePasses(w http.ResponseWriter, r *http.Request) error {
 }
 
 // givenPasses answers GET /v1/passes/{contract}/wallets with what became of each pass.
-func (s *Handlers) givenPasses(w http.ResponseWriter, r *http.Request) error {
-	contract, err := rest.WalletOf("contract", r.PathValue("contract"))
-	if err != nil {
-		return err
-	}
+func (s *Handlers) givenPasses(w http.ResponseWriter, r *http.Request, contract model.Address) error {
 	if s.Passes == nil {
 		return fault.New("origin/api/shop.givenPasses", fault.NotFound, "this origin did not deploy a collection at %s", evm.Checksum(contract))
 	}
@@ -222,4 +171,13 @@ func (s *Handlers) givenPasses(w http.ResponseWriter, r *http.Request) error {
 	}
 	return rest.ListWith(w, r, "wallets", gifts, func(g passes.Gift) string { return fmt.Sprintf("%012d", g.Number) },
 		map[string]any{"collection": s.collectionOf(c)})
+}
+
+// getPayments answers GET /v1/payments. The field chains is empty if nobody pays for passes.
+func (s *Handlers) getPayments(w http.ResponseWriter, _ *http.Request) error {
+	report := paystatus.Report{Chains: []paystatus.Status{}}
+	if s.Passes != nil {
+		report = s.Passes.Payments.Status()
+	}
+	return rest.Send(w, http.StatusOK, report)
 }

@@ -2,6 +2,7 @@ package shop
 
 import (
 	"cmp"
+	"context"
 	"net/http"
 	"slices"
 	"strconv"
@@ -16,18 +17,15 @@ import (
 )
 
 // passHolders answers GET /v1/passes/{contract}/holders?chain=&q=.
-func (s *Handlers) passHolders(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) passHolders(w http.ResponseWriter, r *http.Request, ref model.TokenRef) error {
 	size, token, err := rest.PageQuery(r, "chain", "q")
 	if err != nil {
 		return err
 	}
-	ref, own, err := s.passOf(r)
-	if err != nil {
-		return err
-	}
+
 	indexed, complete := customers.Indexed(r.Context(), s.Cluster, ref)
 	var all []passes.Holder
-	if own == nil {
+	if !s.isOwn(ref) {
 		for _, h := range indexed {
 			all = append(all, passes.Holder{Token: h.Token, Wallet: h.Wallet, State: passes.Held})
 		}
@@ -42,9 +40,10 @@ func (s *Handlers) passHolders(w http.ResponseWriter, r *http.Request) error {
 			return h.Token != q && !matches(q, h.Wallet, h.Name, h.Order)
 		})
 	}
+
 	byNumber := func(h passes.Holder) string { return string(rune(len(h.Token))) + h.Token }
 	page, next, err := rest.PageOf(all, size, token, byNumber)
-	if err == nil && own != nil {
+	if err == nil && s.isOwn(ref) {
 		err = s.Passes.Holders.Refresh(r.Context(), ref.Contract, page)
 	}
 	if err = cmp.Or(err, s.addNames(page)); err != nil {
@@ -81,66 +80,74 @@ func PassNumber(text string) (int64, error) {
 	return int64(n), nil
 }
 
+type renewRequest struct {
+	Token string    `json:"token_id"`
+	Order string    `json:"order_id"`
+	Lasts int64     `json:"lasts_seconds"`
+	Until time.Time `json:"until"`
+}
+
 // renewPass answers POST /v1/passes/{contract}:renew {token_id or order_id, lasts_seconds or until}.
-func (s *Handlers) renewPass(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) renewPass(w http.ResponseWriter, r *http.Request, contract model.Address, in renewRequest) error {
 	const op = "origin/api/shop.renewPass"
-	var in struct {
-		Token string    `json:"token_id"`
-		Order string    `json:"order_id"`
-		Lasts int64     `json:"lasts_seconds"`
-		Until time.Time `json:"until"`
+	if in.Order != "" && in.Token != "" {
+		return fault.At(op, fault.Invalid, "/order_id", "want either token_id or order_id")
 	}
-	contract, err := s.passRequest(w, r, &in)
-	var number int64
-	var expires time.Time
-	switch {
-	case err != nil:
-	case in.Order != "" && in.Token != "":
-		err = fault.At(op, fault.Invalid, "/order_id", "want either token_id or order_id")
-	case in.Lasts != 0 && !in.Until.IsZero():
-		err = fault.At(op, fault.Invalid, "/until", "want either lasts_seconds or until")
-	case in.Order == "":
-		number, err = PassNumber(in.Token)
-	default:
-		number, expires, err = s.findRenewal(contract, in.Order, in.Until)
+	if in.Lasts != 0 && !in.Until.IsZero() {
+		return fault.At(op, fault.Invalid, "/until", "want either lasts_seconds or until")
 	}
-	switch {
-	case err != nil || !expires.IsZero():
-	case in.Until.IsZero():
-		expires, err = s.Passes.Holders.Renew(r.Context(), contract, number, in.Lasts)
-	default:
-		expires, _, err = s.Passes.Holders.RenewUntil(r.Context(), contract, number, in.Until)
-	}
+
+	number, expires, err := s.renew(r.Context(), contract, in)
 	if err != nil {
 		return err
 	}
+
 	notePass(r, contract, "token_id", strconv.FormatInt(number, 10))
 	return rest.Send(w, http.StatusAccepted, map[string]any{"expires_at": expires})
 }
 
-// findRenewal returns the pass of an order. If its link is unused, a date extends the order instead, and expires is set.
-func (s *Handlers) findRenewal(contract model.Address, order string, until time.Time) (number int64, expires time.Time, err error) {
-	if !until.IsZero() {
-		number, expires, err = s.Passes.Orders.ExtendUnclaimed(contract, order, until)
+// renew extends a pass. If the link of its order is unused, a date extends the order instead.
+func (s *Handlers) renew(ctx context.Context, contract model.Address, in renewRequest) (number int64, expires time.Time, err error) {
+	if in.Order != "" && !in.Until.IsZero() {
+		number, expires, err = s.Passes.Orders.ExtendUnclaimed(contract, in.Order, in.Until)
+		if err != nil || !expires.IsZero() {
+			return number, expires, err
+		}
 	}
-	if err == nil && expires.IsZero() {
-		number, err = s.Passes.Orders.PassOfOrder(contract, order)
+
+	if in.Order == "" {
+		number, err = PassNumber(in.Token)
+	} else {
+		number, err = s.Passes.Orders.PassOfOrder(contract, in.Order)
+	}
+	if err != nil {
+		return 0, expires, err
+	}
+
+	if in.Until.IsZero() {
+		expires, err = s.Passes.Holders.Renew(ctx, contract, number, in.Lasts)
+	} else {
+		expires, _, err = s.Passes.Holders.RenewUntil(ctx, contract, number, in.Until)
 	}
 	return number, expires, err
 }
 
+type takeBackRequest struct {
+	Token  string `json:"token_id"`
+	Wallet string `json:"wallet"`
+}
+
 // takeBackPass answers POST /v1/passes/{contract}:takeBack {token_id, wallet}.
-func (s *Handlers) takeBackPass(w http.ResponseWriter, r *http.Request) error {
-	var in struct {
-		Token  string `json:"token_id"`
-		Wallet string `json:"wallet"`
-	}
-	contract, err := s.passRequest(w, r, &in)
-	number, bad := PassNumber(in.Token)
-	from, badWallet := rest.OptionalWallet("/wallet", in.Wallet)
-	if err = cmp.Or(err, bad, badWallet); err != nil {
+func (s *Handlers) takeBackPass(w http.ResponseWriter, r *http.Request, contract model.Address, in takeBackRequest) error {
+	number, err := PassNumber(in.Token)
+	if err != nil {
 		return err
 	}
+	from, err := rest.OptionalWallet("/wallet", in.Wallet)
+	if err != nil {
+		return err
+	}
+
 	notePass(r, contract, "token_id", strconv.FormatInt(number, 10))
 	if err := s.Passes.Holders.TakeBack(r.Context(), contract, number, from); err != nil {
 		return err

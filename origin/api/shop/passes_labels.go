@@ -64,11 +64,7 @@ func (s *Handlers) walletNames(w http.ResponseWriter, r *http.Request) error {
 }
 
 // getPassPicture answers GET /v1/passes/{contract}/picture.
-func (s *Handlers) getPassPicture(w http.ResponseWriter, r *http.Request) error {
-	contract, err := rest.WalletOf("contract", r.PathValue("contract"))
-	if err != nil {
-		return err
-	}
+func (s *Handlers) getPassPicture(w http.ResponseWriter, r *http.Request, contract model.Address) error {
 	jpeg, err := s.Labels.Picture(contract)
 	if err == nil {
 		rest.SendJPEG(w, r, jpeg)
@@ -77,11 +73,7 @@ func (s *Handlers) getPassPicture(w http.ResponseWriter, r *http.Request) error 
 }
 
 // putPassPicture answers PUT /v1/passes/{contract}/picture?chain=. The body is a picture.
-func (s *Handlers) putPassPicture(w http.ResponseWriter, r *http.Request) error {
-	ref, _, err := s.passOf(r)
-	if err != nil {
-		return err
-	}
+func (s *Handlers) putPassPicture(w http.ResponseWriter, r *http.Request, ref model.TokenRef) error {
 	jpeg, err := s.ReadJPEG(w, r)
 	if err != nil {
 		return err
@@ -90,10 +82,6 @@ func (s *Handlers) putPassPicture(w http.ResponseWriter, r *http.Request) error 
 }
 
 // deletePassPicture answers DELETE /v1/passes/{contract}/picture.
-func (s *Handlers) deletePassPicture(w http.ResponseWriter, r *http.Request) error {
-	contract, err := rest.WalletOf("contract", r.PathValue("contract"))
-	if err != nil {
-		return err
-	}
+func (s *Handlers) deletePassPicture(w http.ResponseWriter, _ *http.Request, contract model.Address) error {
 	return rest.NoContent(w, s.setPassPicture(contract, nil))
 }

@@ -2,7 +2,6 @@ package shop
 
 import (
 	"bytes"
-	"cmp"
 	"image"
 	"image/color"
 	"image/png"
@@ -29,13 +28,12 @@ func (in profileFields) profile() (passes.Profile, error) {
 }
 
 // setPassProfile answers POST /v1/passes/{contract}:setProfile {description, owner, royalty_bps}.
-func (s *Handlers) setPassProfile(w http.ResponseWriter, r *http.Request) error {
-	var in profileFields
-	contract, err := s.passRequest(w, r, &in)
-	profile, bad := in.profile()
-	if err = cmp.Or(err, bad); err != nil {
+func (s *Handlers) setPassProfile(w http.ResponseWriter, r *http.Request, contract model.Address, in profileFields) error {
+	profile, err := in.profile()
+	if err != nil {
 		return err
 	}
+
 	notePass(r, contract, "owner", profile.Owner.String())
 	c, err := s.Passes.Collections.SetProfile(contract, profile)
 	if err != nil {
@@ -61,11 +59,7 @@ func (s *Handlers) passOfPage(r *http.Request) (model.TokenRef, error) {
 
 // passPage answers GET /pass/{page} with a redirect to the pass's first listed video. Anybody can follow the link, so
 // without one it leads to the home page, where holders find their unlisted videos.
-func (s *Handlers) passPage(w http.ResponseWriter, r *http.Request) error {
-	pass, err := s.passOfPage(r)
-	if err != nil {
-		return err
-	}
+func (s *Handlers) passPage(w http.ResponseWriter, r *http.Request, pass model.TokenRef) error {
 	to := s.Cluster.HomeURL()
 	for _, v := range slices.Backward(s.Cluster.PassVideos(pass)) {
 		if v.Listed && v.WatchURL != "" {
@@ -76,17 +70,14 @@ func (s *Handlers) passPage(w http.ResponseWriter, r *http.Request) error {
 	if to == "" {
 		return fault.New("origin/api/shop.passPage", fault.NotFound, "the videos of this pass are not listed: ask its creator for their links")
 	}
+
 	w.Header().Set("Cache-Control", "public, max-age=60")
 	http.Redirect(w, r, to, http.StatusFound)
 	return nil
 }
 
 // publicPassPicture answers GET /pass/{page}/picture.
-func (s *Handlers) publicPassPicture(w http.ResponseWriter, r *http.Request) error {
-	pass, err := s.passOfPage(r)
-	if err != nil {
-		return err
-	}
+func (s *Handlers) publicPassPicture(w http.ResponseWriter, r *http.Request, pass model.TokenRef) error {
 	picture, err := s.Labels.Picture(pass.Contract)
 	mediaType := "image/jpeg"
 	if err != nil && fault.KindOf(err) == fault.NotFound {
@@ -96,6 +87,7 @@ func (s *Handlers) publicPassPicture(w http.ResponseWriter, r *http.Request) err
 	if err != nil {
 		return err
 	}
+
 	h := w.Header()
 	h.Set("Content-Type", mediaType)
 	h.Set("Cache-Control", "public, max-age=300")

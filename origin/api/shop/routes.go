@@ -11,25 +11,25 @@ func (s *Handlers) PublicRoutes() []rest.Route {
 	return []rest.Route{
 		// claims.go: for whoever has a claim link, whose secret is their only credential, or wants a free pass.
 		{Pattern: "GET /claim", Handle: s.ClaimPage},
-		{Pattern: "POST /v1/claims:read", Handle: s.readClaim},
-		{Pattern: "POST /v1/claims", Handle: s.claim},
-		{Pattern: "POST /v1/claims:move", Handle: s.moveClaim},
-		{Pattern: "POST /v1/claims:readFree", Handle: s.readFreeOffer},
-		{Pattern: "POST /v1/claims:free", Handle: s.claimFree},
+		{Pattern: "POST /v1/claims:read", Handle: fromViewer(s.hasLinks, s.sendClaim)},
+		{Pattern: "POST /v1/claims", Handle: fromViewer(s.hasLinks, s.claim)},
+		{Pattern: "POST /v1/claims:move", Handle: fromViewer(s.hasLinks, s.moveClaim)},
+		{Pattern: "POST /v1/claims:readFree", Handle: fromViewer(s.hasLinks, s.readFreeOffer)},
+		{Pattern: "POST /v1/claims:free", Handle: fromViewer(s.hasLinks, s.claimFree)},
 		// claims_recovery.go: for buyers who have lost a link or a passkey. Their mailbox is their only credential.
 		{Pattern: "GET /recover", Handle: s.recoveryPage},
-		{Pattern: "POST /v1/claims:resend", Handle: s.resendLinks},
-		{Pattern: "POST /v1/claims:readRecovery", Handle: s.readRecovery},
-		{Pattern: "POST /v1/claims:recover", Handle: s.recoverPasses},
+		{Pattern: "POST /v1/claims:resend", Handle: fromViewer(s.offersRecovery, s.resendLinks)},
+		{Pattern: "POST /v1/claims:readRecovery", Handle: fromViewer(s.offersRecovery, s.readRecovery)},
+		{Pattern: "POST /v1/claims:recover", Handle: fromViewer(s.offersRecovery, s.recoverPasses)},
 		// cards_checkouts.go: for buyers, who have no account, and for Stripe.
 		{Pattern: "GET /buy", Handle: s.ClaimPage}, // the page tells itself apart by its path
-		{Pattern: "POST /v1/checkouts:readSale", Handle: s.readCardSale},
-		{Pattern: "POST /v1/checkouts", Handle: s.startCheckout},
-		{Pattern: "POST /v1/checkouts:read", Handle: s.readCheckout},
+		{Pattern: "POST /v1/checkouts:readSale", Handle: fromViewer(s.sellsByCard, s.readCardSale)},
+		{Pattern: "POST /v1/checkouts", Handle: fromViewer(s.sellsByCard, s.startCheckout)},
+		{Pattern: "POST /v1/checkouts:read", Handle: fromViewer(s.sellsByCard, s.readCheckout)},
 		{Pattern: "POST " + cards.WebhookPath, Handle: s.takeStripeEvent},
 		// passes_profile.go: the addresses in the metadata of passes, which wallets and marketplaces call.
-		{Pattern: "GET /pass/{page}", Handle: s.passPage},
-		{Pattern: "GET /pass/{page}/picture", Handle: s.publicPassPicture},
+		{Pattern: "GET /pass/{page}", Handle: with(s.passOfPage, s.passPage)},
+		{Pattern: "GET /pass/{page}/picture", Handle: with(s.passOfPage, s.publicPassPicture)},
 	}
 }
 
@@ -39,13 +39,15 @@ func (s *Handlers) AccountRoutes() []rest.Route {
 		// passes.go
 		{Pattern: "GET /v1/passes", Scope: account.VideosRead, Handle: s.listPasses},
 		{Pattern: "POST /v1/passes", Scope: account.VideosWrite, Handle: s.createPasses, Action: "passes.create"},
-		{Pattern: "POST /v1/passes/{contract}:retry", Scope: account.VideosWrite, Handle: s.retryPasses,
+		{Pattern: "POST /v1/passes/{contract}:retry", Scope: account.VideosWrite, Handle: s.ownPass(s.retryPasses),
 			Action: "passes.retry"},
-		{Pattern: "POST /v1/passes/{contract}:give", Scope: account.VideosWrite, Handle: s.givePasses, Action: "passes.give"},
-		{Pattern: "GET /v1/passes/{contract}/wallets", Scope: account.VideosRead, Handle: s.givenPasses},
-		{Pattern: "GET /v1/passes/{contract}", Scope: account.VideosRead, Handle: s.getPass},
+		{Pattern: "POST /v1/passes/{contract}:give", Scope: account.VideosWrite, Handle: s.ownPass(withBody(s.givePasses)), Action: "passes.give"},
+		{Pattern: "GET /v1/passes/{contract}/wallets", Scope: account.VideosRead, Handle: with(contractOf, s.givenPasses)},
+		{Pattern: "GET /v1/passes/{contract}", Scope: account.VideosRead, Handle: with(s.passOf, s.getPass)},
+		// Editors and operators both need it, and it names nobody.
+		{Pattern: "GET /v1/payments", Scope: account.VideosRead, Handle: s.getPayments},
 		// passes_profile.go
-		{Pattern: "POST /v1/passes/{contract}:setProfile", Scope: account.VideosWrite, Handle: s.setPassProfile,
+		{Pattern: "POST /v1/passes/{contract}:setProfile", Scope: account.VideosWrite, Handle: s.ownPass(withBody(s.setPassProfile)),
 			Action: "passes.setProfile"},
 		// customers.go. The export names people, so its answer is not stored.
 		{Pattern: "GET /v1/customers", Scope: account.SessionsRead, Handle: s.listCustomers},
@@ -53,46 +55,44 @@ func (s *Handlers) AccountRoutes() []rest.Route {
 		{Pattern: "GET /v1/customers:export", Scope: account.SessionsRead, Handle: s.exportCustomers,
 			Action: "customers.export", Secret: true},
 		// passes_holders.go
-		{Pattern: "GET /v1/passes/{contract}/holders", Scope: account.SessionsRead, Handle: s.passHolders},
-		{Pattern: "POST /v1/passes/{contract}:renew", Scope: account.VideosWrite, Handle: s.renewPass,
+		{Pattern: "GET /v1/passes/{contract}/holders", Scope: account.SessionsRead, Handle: with(s.passOf, s.passHolders)},
+		{Pattern: "POST /v1/passes/{contract}:renew", Scope: account.VideosWrite, Handle: s.ownPass(withBody(s.renewPass)),
 			Action: "passes.renew"},
-		{Pattern: "POST /v1/passes/{contract}:takeBack", Scope: account.VideosWrite, Handle: s.takeBackPass,
+		{Pattern: "POST /v1/passes/{contract}:takeBack", Scope: account.VideosWrite, Handle: s.ownPass(withBody(s.takeBackPass)),
 			Action: "passes.takeBack"},
 		// passes_labels.go
-		{Pattern: "GET /v1/passes/{contract}/picture", Scope: account.VideosRead, Handle: s.getPassPicture},
-		{Pattern: "PUT /v1/passes/{contract}/picture", Scope: account.VideosWrite, Handle: s.putPassPicture,
+		{Pattern: "GET /v1/passes/{contract}/picture", Scope: account.VideosRead, Handle: with(contractOf, s.getPassPicture)},
+		{Pattern: "PUT /v1/passes/{contract}/picture", Scope: account.VideosWrite, Handle: with(s.passOf, s.putPassPicture),
 			Action: "passes.setPicture", Stream: true},
-		{Pattern: "DELETE /v1/passes/{contract}/picture", Scope: account.VideosWrite, Handle: s.deletePassPicture,
+		{Pattern: "DELETE /v1/passes/{contract}/picture", Scope: account.VideosWrite, Handle: with(contractOf, s.deletePassPicture),
 			Action: "passes.removePicture"},
 		{Pattern: "POST /v1/wallets:getNames", Scope: account.SessionsRead, Handle: s.walletNames},
 		{Pattern: "POST /v1/wallets:setNames", Scope: account.VideosWrite, Handle: s.setWalletNames,
 			Action: "wallets.setNames"},
 		// links.go. The answers name people, so they are not stored; an order's id makes a retry safe.
-		{Pattern: "GET /v1/passes/{contract}/claim_links", Scope: account.SessionsRead, Handle: s.listClaimLinks},
-		{Pattern: "POST /v1/passes/{contract}/claim_links", Scope: account.VideosWrite, Handle: s.makeClaimLink,
+		{Pattern: "GET /v1/passes/{contract}/claim_links", Scope: account.SessionsRead, Handle: s.ownPass(s.listClaimLinks)},
+		{Pattern: "POST /v1/passes/{contract}/claim_links", Scope: account.VideosWrite, Handle: s.ownPass(withBody(s.makeClaimLink)),
 			Action: "claimLink.create", Secret: true},
-		{Pattern: "POST /v1/passes/{contract}/claim_links:import", Scope: account.VideosWrite, Handle: s.importClaimLinks,
+		{Pattern: "POST /v1/passes/{contract}/claim_links:import", Scope: account.VideosWrite, Handle: s.ownPass(s.importClaimLinks),
 			Action: "claimLink.import", Secret: true},
-		{Pattern: "POST /v1/passes/{contract}/claim_links:cancel", Scope: account.VideosWrite, Handle: s.cancelClaimLink,
+		{Pattern: "POST /v1/passes/{contract}/claim_links:cancel", Scope: account.VideosWrite, Handle: s.ownPass(withBody(s.cancelClaimLink)),
 			Action: "claimLink.cancel", Secret: true},
 		{Pattern: "POST /v1/passes/{contract}/claim_links:replace", Scope: account.VideosWrite,
-			Handle: s.replaceClaimLink, Action: "claimLink.replace", Secret: true},
-		{Pattern: "POST /v1/passes/{contract}/claim_links:erase", Scope: account.PeopleWrite, Handle: s.eraseClaimLink,
+			Handle: s.ownPass(withBody(s.replaceClaimLink)), Action: "claimLink.replace", Secret: true},
+		{Pattern: "POST /v1/passes/{contract}/claim_links:erase", Scope: account.PeopleWrite, Handle: s.ownPass(withBody(s.eraseClaimLink)),
 			Action: "claimLink.erase"},
 		// links_mail.go
-		{Pattern: "POST /v1/passes/{contract}/claim_links:mail", Scope: account.VideosWrite, Handle: s.mailClaimLink,
+		{Pattern: "POST /v1/passes/{contract}/claim_links:mail", Scope: account.VideosWrite, Handle: s.ownPass(withBody(s.mailClaimLink)),
 			Action: "claimLink.mail", Secret: true},
-		{Pattern: "POST /v1/passes/{contract}:setRecovery", Scope: account.VideosWrite, Handle: s.setRecovery,
+		{Pattern: "POST /v1/passes/{contract}:setRecovery", Scope: account.VideosWrite, Handle: s.ownPass(withBody(s.setRecovery)),
 			Action: "passes.setRecovery"},
-		// payments.go. Editors and operators both need it, and it names nobody.
-		{Pattern: "GET /v1/payments", Scope: account.VideosRead, Handle: s.getPayments},
 		// sales.go
-		{Pattern: "GET /v1/passes/{contract}/sales", Scope: account.VideosRead, Handle: s.listPassSales},
-		{Pattern: "POST /v1/passes/{contract}/sales", Scope: account.VideosWrite, Handle: s.sellPasses,
+		{Pattern: "GET /v1/passes/{contract}/sales", Scope: account.VideosRead, Handle: with(s.passOf, s.listPassSales)},
+		{Pattern: "POST /v1/passes/{contract}/sales", Scope: account.VideosWrite, Handle: s.ownCollection(s.sellPasses),
 			Action: "sale.create"},
-		{Pattern: "POST /v1/passes/{contract}/sales/{sale}:end", Scope: account.VideosWrite, Handle: s.endPassSale,
+		{Pattern: "POST /v1/passes/{contract}/sales/{sale}:end", Scope: account.VideosWrite, Handle: s.ownCollection(s.endPassSale),
 			Action: "sale.end"},
-		{Pattern: "POST /v1/passes/{contract}/sales/{sale}:offer", Scope: account.VideosWrite, Handle: s.offerPassSale,
+		{Pattern: "POST /v1/passes/{contract}/sales/{sale}:offer", Scope: account.VideosWrite, Handle: with(s.passOf, s.offerPassSale),
 			Action: "sale.offer"},
 
 		// cards.go. The key decides who gets the money, so only owners change it.
@@ -105,26 +105,27 @@ func (s *Handlers) AccountRoutes() []rest.Route {
 		{Pattern: "POST /v1/card_orders/{order}:settle", Scope: account.VideosWrite, Handle: s.changeCardOrder((*cards.Service).Settle),
 			Action: "cardOrder.settle"},
 		// cards_sales.go
-		{Pattern: "GET /v1/passes/{contract}/card_sales", Scope: account.VideosRead, Handle: s.listCardSales},
-		{Pattern: "POST /v1/passes/{contract}/card_sales", Scope: account.VideosWrite, Handle: s.sellByCard, Action: "cardSale.create"},
-		{Pattern: "POST /v1/passes/{contract}/card_sales/{sale}:end", Scope: account.VideosWrite, Handle: s.endCardSale,
+		{Pattern: "GET /v1/passes/{contract}/card_sales", Scope: account.VideosRead, Handle: s.ownCollection(s.listCardSales)},
+		{Pattern: "POST /v1/passes/{contract}/card_sales", Scope: account.VideosWrite, Handle: s.ownCollection(withBody(s.sellByCard)),
+			Action: "cardSale.create"},
+		{Pattern: "POST /v1/passes/{contract}/card_sales/{sale}:end", Scope: account.VideosWrite, Handle: s.ownCollection(s.endCardSale),
 			Action: "cardSale.end"},
 
 		// sales_prepare.go
 		{Pattern: "POST /v1/sales:prepare", Scope: account.VideosWrite, Handle: s.prepareSale},
-		{Pattern: "GET /v1/sales/{contract}", Scope: account.VideosRead, Handle: s.sale},
+		{Pattern: "GET /v1/sales/{contract}", Scope: account.VideosRead, Handle: with(contractOf, s.sale)},
 
 		// offers.go
-		{Pattern: "GET /v1/videos/{video}/offer", Scope: account.VideosRead, Handle: s.getOffer},
-		{Pattern: "PUT /v1/videos/{video}/offer", Scope: account.VideosWrite, Handle: s.putOffer, Action: "offer.set"},
-		{Pattern: "DELETE /v1/videos/{video}/offer", Scope: account.VideosWrite, Handle: s.deleteOffer, Action: "offer.remove"},
+		{Pattern: "GET /v1/videos/{video}/offer", Scope: account.VideosRead, Handle: with(rest.VideoID, s.getOffer)},
+		{Pattern: "PUT /v1/videos/{video}/offer", Scope: account.VideosWrite, Handle: with(rest.VideoID, withBody(s.putOffer)), Action: "offer.set"},
+		{Pattern: "DELETE /v1/videos/{video}/offer", Scope: account.VideosWrite, Handle: with(rest.VideoID, s.deleteOffer), Action: "offer.remove"},
 
 		// offers_shared.go
-		{Pattern: "GET /v1/series/{series}/offer", Scope: account.VideosRead, Handle: s.getSharedOffer},
-		{Pattern: "PATCH /v1/series/{series}/offer", Scope: account.VideosWrite, Handle: s.patchSharedOffer,
+		{Pattern: "GET /v1/series/{series}/offer", Scope: account.VideosRead, Handle: with(s.offerOwner, s.getSharedOffer)},
+		{Pattern: "PATCH /v1/series/{series}/offer", Scope: account.VideosWrite, Handle: with(s.offerOwner, withBody(s.patchSharedOffer)),
 			Action: "series.setOffer"},
-		{Pattern: "GET /v1/passes/{contract}/offer", Scope: account.VideosRead, Handle: s.getSharedOffer},
-		{Pattern: "PATCH /v1/passes/{contract}/offer", Scope: account.VideosWrite, Handle: s.patchSharedOffer,
+		{Pattern: "GET /v1/passes/{contract}/offer", Scope: account.VideosRead, Handle: with(s.offerOwner, s.getSharedOffer)},
+		{Pattern: "PATCH /v1/passes/{contract}/offer", Scope: account.VideosWrite, Handle: with(s.offerOwner, withBody(s.patchSharedOffer)),
 			Action: "passes.setOffer"},
 	}
 }

@@ -97,19 +97,16 @@ func (s *Handlers) observe(sales []model.Sale) {
 
 // listPassSales answers GET /v1/passes/{contract}/sales?chain= with the sales that were made here, newest first,
 // and those that the videos of the pass offer. Those for a token have a list of their own.
-func (s *Handlers) listPassSales(w http.ResponseWriter, r *http.Request) error {
-	pass, own, err := s.passOf(r)
-	if err != nil {
-		return err
-	}
+func (s *Handlers) listPassSales(w http.ResponseWriter, r *http.Request, pass model.TokenRef) error {
 	var refs []model.SaleRef
 	known, offers := map[model.SaleRef]passSale{}, map[model.SaleRef]int{}
-	if own != nil {
+	if s.isOwn(pass) {
 		for _, one := range s.Passes.Sales.Of(pass.Contract) {
 			ref := model.SaleRef{Chain: pass.Chain, Contract: one.Contract}
 			refs, known[ref] = append(refs, ref), passSaleOf(one)
 		}
 	}
+
 	for _, v := range s.Cluster.PassVideos(pass) {
 		for _, ref := range v.Offer.Sales {
 			if offers[ref]++; ref.Chain == pass.Chain && len(refs) < maxListedSales && !slices.Contains(refs, ref) {
@@ -117,10 +114,12 @@ func (s *Handlers) listPassSales(w http.ResponseWriter, r *http.Request) error {
 			}
 		}
 	}
+
 	seen, err := s.readSales(r.Context(), refs)
 	if err != nil {
 		return err
 	}
+
 	var forCoins, forTokens []passSale
 	for _, ref := range refs {
 		one := known[ref]
@@ -140,35 +139,34 @@ func (s *Handlers) listPassSales(w http.ResponseWriter, r *http.Request) error {
 }
 
 // sellPasses answers POST /v1/passes/{contract}/sales.
-func (s *Handlers) sellPasses(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) sellPasses(w http.ResponseWriter, r *http.Request, c passes.Collection) error {
 	in := struct {
 		saleTerms
 		ByWallet bool `json:"by_wallet"`
 	}{saleTerms: defaultTerms()}
-	contract, err := s.passRequest(w, r, &in)
-	if err != nil {
+	if err := rest.ReadJSON(w, r, &in); err != nil {
 		return err
 	}
-	c, err := s.Passes.Collections.Get(contract)
-	if err != nil {
-		return err
-	}
+
 	terms, err := s.termsOf(r.Context(), c.Chain, in.saleTerms, c.Lasts)
 	if err != nil {
 		return err
 	}
-	made, data, err := s.Passes.Sales.Sell(r.Context(), contract,
+
+	made, data, err := s.Passes.Sales.Sell(r.Context(), c.Contract,
 		passes.NewSale{Terms: terms, ByCreator: in.ByWallet, Key: saleKey(r)})
 	if err != nil {
 		return err
 	}
+
 	out := passSaleOf(made)
-	detail := map[string]string{"contract": contract.String(), "sale": out.Contract, "creator": made.Creator.String()}
+	detail := map[string]string{"contract": c.Contract.String(), "sale": out.Contract, "creator": made.Creator.String()}
 	if price := made.TokenPrice; price.IsZero() {
 		detail["price_wei"] = made.Price
 	} else {
 		detail["price"] = evm.TokenAmount(price.Amount, price.Currency)
 	}
+
 	rest.NoteDetail(r, detail)
 	if out.State == "awaiting_wallet" {
 		deploy := s.Cluster.SaleDeployment(c.Chain, data)
@@ -178,22 +176,23 @@ func (s *Handlers) sellPasses(w http.ResponseWriter, r *http.Request) error {
 }
 
 // endPassSale answers POST /v1/passes/{contract}/sales/{sale}:end.
-func (s *Handlers) endPassSale(w http.ResponseWriter, r *http.Request) error {
-	contract, err := s.passRequest(w, r, nil)
-	at, bad := rest.WalletOf("sale", r.PathValue("sale"))
-	if err = cmp.Or(err, bad); err != nil {
+func (s *Handlers) endPassSale(w http.ResponseWriter, r *http.Request, c passes.Collection) error {
+	at, err := rest.WalletOf("sale", r.PathValue("sale"))
+	if err != nil {
 		return err
 	}
-	notePass(r, contract, "sale", at.String())
-	c, err := s.Passes.Collections.Get(contract)
-	if err = cmp.Or(err, s.Passes.Sales.EndSale(contract, at)); err != nil {
+
+	notePass(r, c.Contract, "sale", at.String())
+	if err := s.Passes.Sales.EndSale(c.Contract, at); err != nil {
 		return err
 	}
+
 	ended := model.SaleRef{Chain: c.Chain, Contract: at}
-	pass := model.TokenRef{Chain: c.Chain, Contract: contract}
+	pass := refOf(c)
 	withdraw := func(sales []model.SaleRef) []model.SaleRef {
 		return slices.DeleteFunc(sales, func(ref model.SaleRef) bool { return ref == ended })
 	}
+
 	// The pass comes first, so that videos which inherit its sales get none of their own.
 	if _, err := s.Offers.EditOffer(r.Context(), catalog.OfPass(pass), func(o *model.Offer) { o.Sales = withdraw(o.Sales) }); err != nil {
 		return err
@@ -206,12 +205,12 @@ func (s *Handlers) endPassSale(w http.ResponseWriter, r *http.Request) error {
 
 // offerPassSale answers POST /v1/passes/{contract}/sales/{sale}:offer?chain=. It adds the sale to the offer of each
 // video of the pass, and to that of the pass for later videos.
-func (s *Handlers) offerPassSale(w http.ResponseWriter, r *http.Request) error {
-	pass, _, err := s.passOf(r)
-	at, bad := rest.WalletOf("sale", r.PathValue("sale"))
-	if err = cmp.Or(err, bad); err != nil {
+func (s *Handlers) offerPassSale(w http.ResponseWriter, r *http.Request, pass model.TokenRef) error {
+	at, err := rest.WalletOf("sale", r.PathValue("sale"))
+	if err != nil {
 		return err
 	}
+
 	notePass(r, pass.Contract, "sale", at.String())
 	ref := model.SaleRef{Chain: pass.Chain, Contract: at}
 	if sales, err := s.salesOf(r.Context(), []model.SaleRef{ref}); err != nil {
@@ -219,6 +218,7 @@ func (s *Handlers) offerPassSale(w http.ResponseWriter, r *http.Request) error {
 	} else if len(sales) == 0 || sales[0].Pass != pass.Contract {
 		return fault.New("origin/api/shop.offerPassSale", fault.NotFound, "no sale of this pass is at %s", evm.Checksum(at))
 	}
+
 	full, finished := 0, s.finishedSales(r.Context())
 	added, err := s.editOffers(r.Context(), pass, func(sales []model.SaleRef) []model.SaleRef {
 		if slices.Contains(sales, ref) {

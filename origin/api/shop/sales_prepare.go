@@ -139,13 +139,9 @@ func (s *Handlers) prepareSale(w http.ResponseWriter, r *http.Request) error {
 }
 
 // sale answers GET /v1/sales/{contract}?chain=&wallet= with the state of a sale.
-func (s *Handlers) sale(w http.ResponseWriter, r *http.Request) error {
+func (s *Handlers) sale(w http.ResponseWriter, r *http.Request, contract model.Address) error {
 	const op = "origin/api/shop.sale"
 	q := r.URL.Query()
-	contract, err := evm.ParseAddress(r.PathValue("contract"))
-	if err != nil {
-		return fault.At(op, fault.Invalid, "contract", "%s", fault.Detail(err))
-	}
 	chain, err := strconv.ParseUint(q.Get("chain"), 10, 64)
 	if err != nil {
 		return fault.At(op, fault.Invalid, "chain", "%.40q: want the id of the sale's chain", q.Get("chain"))

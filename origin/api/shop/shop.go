@@ -1,7 +1,8 @@
 // Package shop has the routes for selling: passes, claim links, sales, offers, cards and customers. It reads requests and
 // writes answers. The rules are in origin/shop, and origin/api authenticates and audits the callers.
 //
-// routes.go names the file of each handler. The tests call a whole server, and so are in origin/api.
+// routes.go names the file of each handler, and requests.go finds what their requests name. The tests call a whole
+// server, and so are in origin/api.
 package shop
 
 import (
