@@ -2,6 +2,7 @@ package kit
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"io"
 	"os"
@@ -10,6 +11,37 @@ import (
 
 	"github.com/streamgate/streamgate/internal/client"
 )
+
+// Call makes one request. in and out may be nil.
+func (a *API) Call(ctx context.Context, method, path string, in, out any) error {
+	return a.With(func(c *client.Client) error { return c.Call(ctx, method, path, in, out) })
+}
+
+// Print prints a result with --json, and otherwise the line about it.
+func (a *API) Print(result, line any) error {
+	if a.JSON {
+		return PrintJSON(a.Out, result)
+	}
+	_, err := fmt.Fprintln(a.Out, Printable(fmt.Sprint(line)))
+	return err
+}
+
+// Show makes one request. With --json it prints the whole answer, and otherwise describe prints what people need of it.
+func Show[T any](ctx context.Context, api *API, method, path string, in any, describe func(T) error) error {
+	var raw json.RawMessage
+	if err := api.Call(ctx, method, path, in, &raw); err != nil {
+		return err
+	}
+	if api.JSON {
+		return PrintJSON(api.Out, raw)
+	}
+
+	var answer T
+	if err := json.Unmarshal(raw, &answer); err != nil {
+		return err
+	}
+	return describe(answer)
+}
 
 // CallAndPrint makes a call without a body and prints the answer, if there is one, as JSON.
 func CallAndPrint(cmd *cobra.Command, c *client.Client, method, path string) error {

@@ -3,7 +3,6 @@ package shop
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
 	"net/url"
 	"strings"
@@ -58,26 +57,23 @@ func cardsShowCmd(api *kit.API) *cobra.Command {
 
 // callCards prints the answer of /v1/cards.
 func callCards(cmd *cobra.Command, api *kit.API, method string, in any) error {
-	return api.With(func(c *client.Client) error {
-		var out map[string]any
-		if err := c.Call(cmd.Context(), method, "/v1/cards", in, &out); err != nil {
-			return err
-		}
-		if api.JSON {
-			return kit.PrintJSON(api.Out, out)
-		}
-		account, isConnected := out["account"].(map[string]any)
-		if !isConnected {
-			_, err := fmt.Fprintln(api.Out, "no Stripe account is connected")
-			return err
-		}
-		mode := "test (no real money is paid)"
-		if account["live"] == true {
-			mode = "live"
-		}
-		return printFacts(api, "account", account["name"], "mode", mode, "webhook", cmp.Or(account["webhook_problem"], any("registered")),
-			"last poll", out["polled_at"], "portal", account["portal_url"], "unfulfilled", out["unfulfilled"], "problem", out["problem"])
-	})
+	var out map[string]any
+	if err := api.Call(cmd.Context(), method, "/v1/cards", in, &out); err != nil {
+		return err
+	}
+	if api.JSON {
+		return kit.PrintJSON(api.Out, out)
+	}
+	account, isConnected := out["account"].(map[string]any)
+	if !isConnected {
+		return api.Print(out, "no Stripe account is connected")
+	}
+	mode := "test (no real money is paid)"
+	if account["live"] == true {
+		mode = "live"
+	}
+	return printFacts(api, "account", account["name"], "mode", mode, "webhook", cmp.Or(account["webhook_problem"], any("registered")),
+		"last poll", out["polled_at"], "portal", account["portal_url"], "unfulfilled", out["unfulfilled"], "problem", out["problem"])
 }
 
 // printFacts prints pairs of a name and a value, except those without a value.
@@ -97,9 +93,7 @@ func cardsDisconnectCmd(api *kit.API) *cobra.Command {
 	cmd := &cobra.Command{Use: "disconnect", Short: "End all sales by card, and forget the key", Args: cobra.NoArgs,
 		Example: "  streamgate cards disconnect",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			return api.With(func(c *client.Client) error {
-				return c.Call(cmd.Context(), "DELETE", fmt.Sprint("/v1/cards?force=", force), nil, nil)
-			})
+			return api.Call(cmd.Context(), "DELETE", fmt.Sprint("/v1/cards?force=", force), nil, nil)
 		}}
 	cmd.Flags().BoolVar(&force, "force", false, "disconnect even though members are paying")
 	return cmd
@@ -109,48 +103,41 @@ func cardsSalesCmd(api *kit.API) *cobra.Command {
 	return &cobra.Command{Use: "sales CONTRACT", Short: "List the prices of a pass, with its income and members", Args: cobra.ExactArgs(1),
 		Example: "  streamgate cards sales 0xe7f1…",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return api.With(func(c *client.Client) error {
-				var raw json.RawMessage
-				if err := c.Call(cmd.Context(), "GET", client.Path("/v1/passes/%s/card_sales", args[0]), nil, &raw); err != nil {
-					return err
-				}
-				if api.JSON {
-					return kit.PrintJSON(api.Out, raw)
-				}
-				return printCardSales(api, raw)
-			})
+			path := client.Path("/v1/passes/%s/card_sales", args[0])
+			return kit.Show(cmd.Context(), api, "GET", path, nil, func(f cardFigures) error { return f.print(api) })
 		}}
 }
 
-func printCardSales(api *kit.API, raw json.RawMessage) error {
-	var out struct {
-		Sales   []map[string]any `json:"card_sales"`
-		Income  []string
-		Problem string
-		Members *struct {
-			Count, New, Cancellations int
-			PastDue                   int      `json:"past_due"`
-			Income                    []string `json:"monthly_income"`
-		}
+// cardFigures is the answer of GET /v1/passes/{contract}/card_sales.
+type cardFigures struct {
+	Sales   []map[string]any `json:"card_sales"`
+	Income  []string
+	Problem string
+	Members *struct {
+		Count, New, Cancellations int
+		PastDue                   int      `json:"past_due"`
+		Income                    []string `json:"monthly_income"`
 	}
-	if err := json.Unmarshal(raw, &out); err != nil {
+}
+
+func (f cardFigures) print(api *kit.API) error {
+	if err := kit.PrintTable(api.Out, f.Sales, []string{"id", "price", "every", "sold", "ended_at", "url"}); err != nil {
 		return err
 	}
-	facts := []any{"single payments", strings.Join(out.Income, ", "), "not selling", out.Problem}
-	if m := out.Members; m != nil {
+
+	facts := []any{"single payments", strings.Join(f.Income, ", "), "not selling", f.Problem}
+	if m := f.Members; m != nil {
 		facts = append(facts, "members", m.Count, "payment failed", m.PastDue, "new in 30 days", m.New,
 			"left in 30 days", m.Cancellations, "monthly income", strings.Join(m.Income, ", "))
 	}
-	return cmp.Or(kit.PrintTable(api.Out, out.Sales, []string{"id", "price", "every", "sold", "ended_at", "url"}), printFacts(api, facts...))
+	return printFacts(api, facts...)
 }
 
 func cardsEndSaleCmd(api *kit.API) *cobra.Command {
 	return &cobra.Command{Use: "end-sale CONTRACT SALE", Short: "End a sale by card; its members go on paying", Args: cobra.ExactArgs(2),
 		Example: "  streamgate cards end-sale 0xe7f1… k3v7…",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return api.With(func(c *client.Client) error {
-				return c.Call(cmd.Context(), "POST", client.Path("/v1/passes/%s/card_sales/%s:end", args...), nil, nil)
-			})
+			return api.Call(cmd.Context(), "POST", client.Path("/v1/passes/%s/card_sales/%s:end", args...), nil, nil)
 		}}
 }
 
@@ -166,16 +153,14 @@ func cardsOrdersCmd(api *kit.API) *cobra.Command {
 func cardOrderCmd(api *kit.API, verb, short string) *cobra.Command {
 	return &cobra.Command{Use: verb + " ORDER", Short: short, Args: cobra.ExactArgs(1), Example: "  streamgate cards " + verb + " card-k3v7…",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return api.With(func(c *client.Client) error {
-				var out map[string]any
-				if err := c.Call(cmd.Context(), "POST", client.Path("/v1/card_orders/%s:", args[0])+verb, nil, &out); err != nil {
-					return err
-				}
-				if api.JSON {
-					return kit.PrintJSON(api.Out, out)
-				}
-				return kit.PrintTable(api.Out, []map[string]any{out}, []string{"id", "amount", "state", "detail"})
-			})
+			var out map[string]any
+			if err := api.Call(cmd.Context(), "POST", client.Path("/v1/card_orders/%s:", args[0])+verb, nil, &out); err != nil {
+				return err
+			}
+			if api.JSON {
+				return kit.PrintJSON(api.Out, out)
+			}
+			return kit.PrintTable(api.Out, []map[string]any{out}, []string{"id", "amount", "state", "detail"})
 		}}
 }
 

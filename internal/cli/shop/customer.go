@@ -1,10 +1,7 @@
 package shop
 
 import (
-	"encoding/json"
-	"fmt"
 	"net/url"
-	"sync"
 
 	"github.com/spf13/cobra"
 
@@ -31,15 +28,8 @@ func customerFlags(cmd *cobra.Command, params url.Values) {
 
 func customerListCmd(api *kit.API) *cobra.Command {
 	q := client.Query{Path: "/v1/customers", Name: "customers", Params: url.Values{}}
-	var warn sync.Once
-	q.Page = func(fields map[string]json.RawMessage, _ url.Values) error {
-		if string(fields["complete"]) == "false" {
-			warn.Do(func() {
-				fmt.Fprintln(api.Err, "the chain has not been read in full: sold passes or end dates may be missing")
-			})
-		}
-		return nil
-	}
+	q.Page = warnIfIncomplete(api, "the chain has not been read in full: sold passes or end dates may be missing")
+
 	cmd := &cobra.Command{Use: "list", Short: "List the customers of all passes", Args: cobra.NoArgs,
 		Example: "  streamgate customer list --state unclaimed\n  streamgate customer list --state held --watched no"}
 	cmd.Flags().BoolVar(&api.JSON, "json", false, "print JSON")
@@ -51,13 +41,11 @@ func customerShowCmd(api *kit.API) *cobra.Command {
 	return &cobra.Command{Use: "show CUSTOMER", Short: "Print a customer's passes and viewings as JSON", Args: cobra.ExactArgs(1),
 		Example: "  streamgate customer show 0x70997970C51812dc3A010C7d01b50e0d17dc79C8   # a wallet, or an id from the list",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return api.With(func(c *client.Client) error {
-				var out map[string]any
-				if err := c.Call(cmd.Context(), "GET", client.Path("/v1/customers/%s", args[0]), nil, &out); err != nil {
-					return err
-				}
-				return kit.PrintJSON(api.Out, out)
-			})
+			var out map[string]any
+			if err := api.Call(cmd.Context(), "GET", client.Path("/v1/customers/%s", args[0]), nil, &out); err != nil {
+				return err
+			}
+			return kit.PrintJSON(api.Out, out)
 		}}
 }
 

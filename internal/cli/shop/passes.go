@@ -3,7 +3,6 @@
 package shop
 
 import (
-	"fmt"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -27,26 +26,20 @@ the operator's key signs and pays, within its daily limit.`,
 	create := &cobra.Command{Use: "create NAME", Short: "Create a collection, and print its address", Args: cobra.ExactArgs(1),
 		Example: "  streamgate passes create 'Yard Crew 2026' --supply 200 --chain 8453",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return api.With(func(c *client.Client) error {
-				var made map[string]any
-				in := map[string]any{"name": args[0], "symbol": symbol, "supply": supply, "chain": chain}
-				if recovery != "" { // older origins reject the member
-					in["recovery"] = recovery
-				}
-				if profile.AnyGiven() {
-					if err := profile.addTo(in, model.PassProfile{}); err != nil {
-						return err
-					}
-				}
-				if err := c.Call(cmd.Context(), "POST", "/v1/passes", withLasts(in, lasts), &made); err != nil {
+			var made map[string]any
+			in := map[string]any{"name": args[0], "symbol": symbol, "supply": supply, "chain": chain}
+			if recovery != "" { // older origins reject the member
+				in["recovery"] = recovery
+			}
+			if profile.AnyGiven() {
+				if err := profile.addTo(in, model.PassProfile{}); err != nil {
 					return err
 				}
-				if api.JSON {
-					return kit.PrintJSON(api.Out, made)
-				}
-				_, err := fmt.Fprintln(api.Out, made["contract"])
+			}
+			if err := api.Call(cmd.Context(), "POST", "/v1/passes", withLasts(in, lasts), &made); err != nil {
 				return err
-			})
+			}
+			return api.Print(made, made["contract"])
 		}}
 	create.Flags().StringVar(&symbol, "symbol", "", "short name (default: the first letters of NAME)")
 	create.Flags().StringVar(&recovery, "recovery", "", "`mail` lets buyers move their pass to a new passkey by email (default: off)")
@@ -64,4 +57,24 @@ the operator's key signs and pays, within its daily limit.`,
 		passesSellCmd(api), passesSalesCmd(api), passesEndSaleCmd(api), passesOfferCmd(api),
 		passesPaymentsCmd(api), passesMailCmd(api), passesRecoveryCmd(api), passesProfileCmd(api))
 	return parent
+}
+
+func passesRetryCmd(api *kit.API) *cobra.Command {
+	cmd := &cobra.Command{Use: "retry CONTRACT", Short: "Deploy a failed collection again", Args: cobra.ExactArgs(1),
+		Long: `Deploy a failed collection again, at the same address. A collection in any other state
+stays as it is. The command does not wait: streamgate passes list shows the result.`,
+		Example: "  streamgate passes retry 0xe7f1…"}
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		path := client.Path("/v1/passes/%s:retry", args[0])
+		return kit.Show(cmd.Context(), api, "POST", path, nil, func(c struct{ State, Detail string }) error {
+			switch {
+			case c.State == "done":
+				return api.Print(c, "the collection is already deployed")
+			case c.Detail != "":
+				return api.Print(c, "the deployment is delayed: "+c.Detail)
+			}
+			return api.Print(c, "the collection is being deployed")
+		})
+	}
+	return cmd
 }

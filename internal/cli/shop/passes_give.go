@@ -63,11 +63,7 @@ Names beside the addresses are kept. "passes holders" shows the progress.
 					}
 					all.Giving, all.HadOne = all.Giving+page.Giving, all.HadOne+page.HadOne
 				}
-				if api.JSON {
-					return kit.PrintJSON(api.Out, all)
-				}
-				_, err := fmt.Fprintln(api.Out, all)
-				return err
+				return api.Print(all, all)
 			})
 		}}
 	file.Register(cmd)

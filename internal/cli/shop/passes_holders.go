@@ -19,26 +19,37 @@ import (
 const stillWatching = "the viewer can still watch until the pass is burnt on the chain"
 
 // passCall posts to a route of a collection, and prints the answer as JSON or as the line that say returns.
-func passCall(
-	ctx context.Context, api *kit.API, contract, route string, in any, say func(out map[string]any) any,
-) error {
-	return api.With(func(c *client.Client) error {
-		var out map[string]any
-		if err := c.Call(ctx, "POST", client.Path("/v1/passes/%s", contract)+route, in, &out); err != nil {
-			return err
-		}
-		if out["can_still_watch"] == true {
-			fmt.Fprintln(api.Err, stillWatching)
-		}
-		if warning, has := out["warning"].(string); has {
-			fmt.Fprintln(api.Err, "warning:", kit.Printable(warning))
-		}
-		if api.JSON {
-			return kit.PrintJSON(api.Out, out)
-		}
-		_, err := fmt.Fprintln(api.Out, kit.Printable(fmt.Sprint(say(out))))
+func passCall(ctx context.Context, api *kit.API, contract, route string, in any, say func(out map[string]any) any) error {
+	var out map[string]any
+	if err := api.Call(ctx, "POST", client.Path("/v1/passes/%s", contract)+route, in, &out); err != nil {
 		return err
-	})
+	}
+
+	if out["can_still_watch"] == true {
+		fmt.Fprintln(api.Err, stillWatching)
+	}
+	if warning, has := out["warning"].(string); has {
+		fmt.Fprintln(api.Err, "warning:", kit.Printable(warning))
+	}
+
+	if api.JSON { // say may print notes, which are only for people
+		return kit.PrintJSON(api.Out, out)
+	}
+	return api.Print(out, say(out))
+}
+
+// saying is for a passCall whose line does not depend on the answer.
+func saying(line string) func(map[string]any) any { return func(map[string]any) any { return line } }
+
+// warnIfIncomplete returns a client.Query.Page that prints a warning, once, if the origin may lack some entries.
+func warnIfIncomplete(api *kit.API, warning string) func(map[string]json.RawMessage, url.Values) error {
+	warn := sync.OnceFunc(func() { fmt.Fprintln(api.Err, warning) })
+	return func(fields map[string]json.RawMessage, _ url.Values) error {
+		if string(fields["complete"]) == "false" {
+			warn()
+		}
+		return nil
+	}
 }
 
 // withLasts adds a validity to a request. It leaves 0 out, because older origins reject the member.
@@ -72,13 +83,8 @@ func lastsFlag(cmd *cobra.Command, lasts *time.Duration) {
 
 func passesHoldersCmd(api *kit.API) *cobra.Command {
 	q := client.Query{Path: "/v1/passes/%s/holders", Name: "holders", Params: url.Values{}}
-	var warn sync.Once
-	q.Page = func(fields map[string]json.RawMessage, _ url.Values) error {
-		if string(fields["complete"]) == "false" {
-			warn.Do(func() { fmt.Fprintln(api.Err, "the index of holders is not complete: sold passes may be missing") })
-		}
-		return nil
-	}
+	q.Page = warnIfIncomplete(api, "the index of holders is not complete: sold passes may be missing")
+
 	cmd := &cobra.Command{Use: "holders CONTRACT", Short: "List who has a pass", Args: cobra.ExactArgs(1),
 		Example: "  streamgate passes holders 0xe7f1… --find ada"}
 	cmd.Flags().Var(kit.Param(q.Params, "q"), "find", "only passes with this `TEXT` in their name, wallet or order")
@@ -118,9 +124,7 @@ func passesTakeBackCmd(api *kit.API) *cobra.Command {
 		Args: cobra.ExactArgs(2), Example: "  streamgate passes take-back 0xe7f1… 7",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			in := map[string]any{"token_id": args[1]}
-			err := passCall(cmd.Context(), api, args[0], ":takeBack", in, func(map[string]any) any {
-				return "pass " + args[1] + " is being taken back"
-			})
+			err := passCall(cmd.Context(), api, args[0], ":takeBack", in, saying("pass "+args[1]+" is being taken back"))
 			if err == nil {
 				fmt.Fprintln(api.Err, stillWatching)
 			}

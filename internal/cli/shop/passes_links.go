@@ -114,8 +114,6 @@ func passesRecoveryCmd(api *kit.API) *cobra.Command {
 		Long: "With mail, whoever reads a buyer's mailbox can move their pass to a new passkey.",
 		Args: cobra.ExactArgs(2), Example: "  streamgate passes recovery 0xe7f1… mail",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return passCall(cmd.Context(), api, args[0], ":setRecovery", map[string]any{"recovery": args[1]}, func(map[string]any) any {
-				return "recovery: " + args[1]
-			})
+			return passCall(cmd.Context(), api, args[0], ":setRecovery", map[string]any{"recovery": args[1]}, saying("recovery: "+args[1]))
 		}}
 }

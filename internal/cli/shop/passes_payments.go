@@ -1,7 +1,6 @@
 package shop
 
 import (
-	"encoding/json"
 	"fmt"
 	"io"
 	"time"
@@ -9,7 +8,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/streamgate/streamgate/internal/cli/kit"
-	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/model/paystatus"
 )
 
@@ -19,18 +17,7 @@ func passesPaymentsCmd(api *kit.API) *cobra.Command {
 each chain. Each warning comes with its remedy. Warnings do not change the exit code.`,
 		Args: cobra.NoArgs, Example: "  streamgate passes payments"}
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
-		return api.With(func(c *client.Client) error {
-			var answer json.RawMessage
-			if err := c.Call(cmd.Context(), "GET", "/v1/payments", nil, &answer); err != nil {
-				return err
-			}
-			if api.JSON {
-				return kit.PrintJSON(api.Out, answer)
-			}
-			var report paystatus.Report
-			if err := json.Unmarshal(answer, &report); err != nil {
-				return err
-			}
+		return kit.Show(cmd.Context(), api, "GET", "/v1/payments", nil, func(report paystatus.Report) error {
 			if len(report.Chains) == 0 {
 				fmt.Fprintln(api.Out, "passes are not sponsored here: the operator has not set origin.claims")
 			}

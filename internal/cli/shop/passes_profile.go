@@ -95,19 +95,14 @@ func passesProfileCmd(api *kit.API) *cobra.Command {
 		var pass struct {
 			Collection struct{ Profile model.PassProfile }
 		}
-		err := api.With(func(c *client.Client) error {
-			return c.Call(cmd.Context(), "GET", client.Path("/v1/passes/%s", args[0]), nil, &pass)
-		})
-		if err != nil {
+		if err := api.Call(cmd.Context(), "GET", client.Path("/v1/passes/%s", args[0]), nil, &pass); err != nil {
 			return err
 		}
 		in := map[string]any{}
 		if err := flags.addTo(in, pass.Collection.Profile); err != nil {
 			return err
 		}
-		return passCall(cmd.Context(), api, args[0], ":setProfile", in, func(map[string]any) any {
-			return "the profile is being written to the chain"
-		})
+		return passCall(cmd.Context(), api, args[0], ":setProfile", in, saying("the profile is being written to the chain"))
 	}
 	return cmd
 }

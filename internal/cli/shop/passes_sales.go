@@ -27,20 +27,18 @@ func passesSalesCmd(api *kit.API) *cobra.Command {
 			if err := kit.CheckLimit(cmd, limit); err != nil {
 				return err
 			}
-			return api.With(func(c *client.Client) error {
-				var all saleLists
-				if err := c.Call(cmd.Context(), "GET", client.Path("/v1/passes/%s/sales", args[0]), nil, &all); err != nil {
-					return err
-				}
-				if limit > 0 {
-					all.Sales = all.Sales[:min(limit, len(all.Sales))]
-					all.TokenSales = all.TokenSales[:min(limit, len(all.TokenSales))]
-				}
-				if api.JSON {
-					return kit.PrintJSON(api.Out, all)
-				}
-				return all.print(api.Out)
-			})
+			var all saleLists
+			if err := api.Call(cmd.Context(), "GET", client.Path("/v1/passes/%s/sales", args[0]), nil, &all); err != nil {
+				return err
+			}
+			if limit > 0 {
+				all.Sales = all.Sales[:min(limit, len(all.Sales))]
+				all.TokenSales = all.TokenSales[:min(limit, len(all.TokenSales))]
+			}
+			if api.JSON {
+				return kit.PrintJSON(api.Out, all)
+			}
+			return all.print(api.Out)
 		}}
 	kit.LimitFlag(cmd, &limit)
 	return cmd

@@ -101,11 +101,7 @@ With --card, buyers pay through your Stripe account, and the command prints the 
 				if err != nil {
 					return err
 				}
-				if api.JSON {
-					return kit.PrintJSON(api.Out, made)
-				}
-				_, err = fmt.Fprintln(api.Out, kit.Printable(made.Contract))
-				return err
+				return api.Print(made, made.Contract)
 			})
 		}}
 	cmd.Flags().Uint32Var(&number, "number", 0, "how many passes are for sale")
@@ -210,8 +206,6 @@ func passesEndSaleCmd(api *kit.API) *cobra.Command {
 		Args: cobra.ExactArgs(2), Example: "  streamgate passes end-sale 0xe7f1… 0x9fE4…",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			route := client.Path("/sales/%s", args[1]) + ":end"
-			return passCall(cmd.Context(), api, args[0], route, nil, func(map[string]any) any {
-				return "the sale is being ended"
-			})
+			return passCall(cmd.Context(), api, args[0], route, nil, saying("the sale is being ended"))
 		}}
 }
