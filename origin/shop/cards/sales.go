@@ -103,11 +103,7 @@ func (s *Service) Sell(ctx context.Context, contract model.Address, t Terms) (Sa
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if err := s.put(saleRows+sale.ID, sale); err != nil {
-		return Sale{}, err
-	}
-	s.sales[sale.ID] = sale
-	return sale, nil
+	return sale, s.storeSale(sale)
 }
 
 // rehearse starts a checkout that nobody sees. So the creator, and not the first buyer, learns that the price is below
@@ -164,6 +160,11 @@ func (s *Service) end(sale Sale) error {
 		return nil
 	}
 	sale.EndedAt = time.Now().UTC()
+	return s.storeSale(sale)
+}
+
+// storeSale needs s.mu.
+func (s *Service) storeSale(sale Sale) error {
 	if err := s.put(saleRows+sale.ID, sale); err != nil {
 		return err
 	}

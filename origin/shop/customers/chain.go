@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/shop/due"
 )
 
 const (
@@ -58,7 +59,7 @@ type chainView struct {
 // chainCache reads the chain only while somebody looks at the customers, because payments share its provider.
 type chainCache struct {
 	cfg    Config
-	wanted chan struct{} // has a value if a refresh is due
+	wanted due.Signal // a refresh
 
 	mu        sync.Mutex // guards the rest
 	latest    chainView
@@ -67,7 +68,7 @@ type chainCache struct {
 }
 
 func newChainCache(cfg Config) *chainCache {
-	return &chainCache{cfg: cfg, wanted: make(chan struct{}, 1), refreshed: make(chan struct{})}
+	return &chainCache{cfg: cfg, wanted: due.NewSignal(), refreshed: make(chan struct{})}
 }
 
 func (c *chainCache) state() (_ chainView, age time.Duration, refreshed <-chan struct{}) {
@@ -80,10 +81,7 @@ func (c *chainCache) state() (_ chainView, age time.Duration, refreshed <-chan s
 func (c *chainCache) view(ctx context.Context, patience time.Duration) chainView {
 	v, age, refreshed := c.state()
 	if age > freshFor {
-		select {
-		case c.wanted <- struct{}{}:
-		default:
-		}
+		c.wanted.Wake()
 	}
 	if age <= usableFor {
 		return v

@@ -29,11 +29,8 @@ type Purchase struct {
 
 // linkAt needs s.mu.
 func (s Buyers) linkAt(ref OrderRef) (_ link, found bool) {
-	c := s.collections[ref.Contract]
-	if c == nil || c.reserved[ref.Number] == nil {
-		return link{}, false
-	}
-	return link{c, c.reserved[ref.Number]}, true
+	c := s.orEmpty(ref.Contract)
+	return link{c, c.reserved[ref.Number]}, c.reserved[ref.Number] != nil
 }
 
 // ordersOfBuyer returns a copy, the oldest first. Needs s.mu.

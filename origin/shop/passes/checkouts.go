@@ -142,9 +142,7 @@ func (s Checkouts) RestoreHold(contract model.Address, id string) {
 func (s Checkouts) Release(contract model.Address, id string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if c := s.collections[contract]; c != nil {
-		delete(c.holds, id)
-	}
+	delete(s.orEmpty(contract).holds, id)
 }
 
 // Paid is an order that somebody has paid for.

@@ -58,12 +58,11 @@ func (s Claims) Standing(ctx context.Context, secret string) Standing {
 
 // sight reads a pass, unless too many reads are under way, and notes the result in the copy p and in its record.
 func (s Claims) sight(ctx context.Context, c *collection, p *pass) {
-	select {
-	case s.standingReads <- struct{}{}:
-		defer func() { <-s.standingReads }()
-	default:
+	if !s.standingReads.TryAcquire(1) {
 		return
 	}
+	defer s.standingReads.Release(1)
+
 	ctx, cancel := context.WithTimeout(ctx, standingTimeout)
 	defer cancel()
 	states, _, err := c.readFrom(ctx, p.Block, p.id())

@@ -74,7 +74,7 @@ func (s Collections) Create(n NewCollection) (Collection, error) {
 	if err := s.chooseContract(c, wanted); err != nil {
 		return Collection{}, err
 	}
-	c.Contract = payer.AddressOf(c.Salt, c.code(payer))
+	c.Contract = payer.AddressOf(c.Salt, c.code())
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, earlier := range s.collections {
@@ -93,7 +93,7 @@ func (s Collections) Create(n NewCollection) (Collection, error) {
 	if c.profile != nil {
 		records = append(records, c.profile)
 	}
-	if err := s.save(c, records...); err != nil {
+	if err := s.saveAll(map[*collection][]record{c: records}); err != nil {
 		return Collection{}, fault.Wrap(op, err)
 	}
 	if err := saveCollection(s.cfg.Store, c.Collection); err != nil {
@@ -141,17 +141,7 @@ func symbolOf(name string) string {
 
 // Retry begins to deploy a failed collection again, at the same address. For any other, it changes nothing.
 func (s Collections) Retry(contract model.Address) (Collection, error) {
-	const op = "origin/shop/passes.Retry"
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	c, err := s.find(contract)
-	if err == nil {
-		err = s.retry(c)
-	}
-	if err != nil {
-		return Collection{}, fault.Wrap(op, err)
-	}
-	return c.summary(), nil
+	return s.edit(contract, s.retry)
 }
 
 // retry needs s.mu.
@@ -168,14 +158,7 @@ func (s Collections) retry(c *collection) error {
 
 // SetRecovery switches recovery by email on or off.
 func (s Collections) SetRecovery(contract model.Address, byMail bool) (Collection, error) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	c, err := s.find(contract)
-	if err != nil {
-		return Collection{}, err
-	}
-	err = s.commit(c, &recovery{byMail})
-	return c.summary(), fault.Wrap("origin/shop/passes.SetRecovery", err)
+	return s.edit(contract, func(c *collection) error { return s.commit(c, &recovery{byMail}) })
 }
 
 // List returns all collections, newest first.
@@ -192,13 +175,20 @@ func (s Collections) List() []Collection {
 
 // Get returns a collection; NotFound if this origin did not deploy it.
 func (s Collections) Get(contract model.Address) (Collection, error) {
+	return s.edit(contract, func(*collection) error { return nil })
+}
+
+// edit calls change with s.mu, and returns the collection as it is then.
+func (s Collections) edit(contract model.Address, change func(*collection) error) (Collection, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	c, err := s.find(contract)
 	if err != nil {
 		return Collection{}, err
 	}
-	return c.summary(), nil
+
+	err = change(c)
+	return c.summary(), fault.Wrap("origin/shop/passes.edit", err)
 }
 
 // Made reports whether a contract is a collection of this origin.

@@ -38,10 +38,8 @@ type Promise struct {
 func (s Holders) Promises(contract model.Address) []Promise {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	c := s.collections[contract]
-	if c == nil {
-		return nil
-	}
+
+	c := s.orEmpty(contract)
 	all := make([]Promise, 0, max(len(c.orders), len(c.passes)))
 	for _, o := range c.orders {
 		all = append(all, promiseOf(o, c.passes[o.Number], time.Now()))

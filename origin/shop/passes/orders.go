@@ -210,10 +210,8 @@ func (s Orders) Of(contract model.Address) ([]Order, error) {
 func (s Orders) With(contract model.Address, id string) (_ Order, found bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	c := s.collections[contract]
-	if c == nil {
-		return Order{}, false
-	}
+
+	c := s.orEmpty(contract)
 	o := c.orderWith(id)
 	if o == nil {
 		return Order{}, false
@@ -225,10 +223,8 @@ func (s Orders) With(contract model.Address, id string) (_ Order, found bool) {
 func (s Orders) In(contract model.Address, w model.Wallet) (out []Order) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	c := s.collections[contract]
-	if c == nil {
-		return nil
-	}
+
+	c := s.orEmpty(contract)
 	for _, p := range c.passes {
 		if p.order != nil && cmp.Or(p.moving(), p.owner()) == w && !c.isCancelled(p.order) {
 			out = append(out, c.view(p.order))

@@ -10,6 +10,8 @@ import (
 	"context"
 	"time"
 
+	"golang.org/x/sync/semaphore"
+
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/fault"
@@ -73,11 +75,11 @@ func New(cfg Config) (*Service, error) {
 	}
 	s := &registry{cfg: cfg, collections: all, links: map[model.Hash]link{}, onChange: func(Change) {},
 		factories: map[model.ChainID]State{}, startedAt: time.Now().UTC(), stepped: make(chan struct{}),
-		queues: map[model.ChainID][]time.Time{}, sharedTurns: map[model.ChainID]turn{},
+		queues: map[model.ChainID][]time.Time{}, sharedTurns: map[model.ChainID]*semaphore.Weighted{},
 		buyers: map[model.Hash][]link{}, freeWaiting: map[model.ChainID]int{},
-		standingReads: make(chan struct{}, maxStandingReads)}
+		standingReads: semaphore.NewWeighted(maxStandingReads)}
 	for chain := range cfg.Payers {
-		s.sharedTurns[chain] = newTurn()
+		s.sharedTurns[chain] = semaphore.NewWeighted(1)
 	}
 	if err := cfg.Records.Scan(nil, nil, s.loadRecord); err != nil {
 		return nil, fault.Wrap(op, err)

@@ -42,34 +42,21 @@ func (s Payments) onChain(chain model.ChainID) paystatus.Status {
 
 		out.OpenLinks += c.openLinks()
 		contract := evm.Checksum(c.Contract)
-		c.eachWait(func(w step) {
-			w.addTo(&out, paystatus.Wait{Since: cmp.Or(w.since, s.startedAt), Step: w.kind, Contract: contract, Detail: w.detail})
+		c.eachWait(func(w paystatus.Wait, hasBuyer bool) {
+			w.Since = cmp.Or(w.Since, s.startedAt)
+			w.Contract = contract
+
+			out.Waiting++
+			out.Oldest = older(out.Oldest, w)
+			if w.Step == takeBack {
+				out.Burns++
+				out.OldestBurn = older(out.OldestBurn, w)
+			} else if hasBuyer {
+				out.OldestBuyer = older(out.OldestBuyer, w)
+			}
 		})
 	}
 	return out
-}
-
-// step is an unfinished step.
-type step struct {
-	since  time.Time // zero if it is not known
-	kind   string    // deploy, sell, gift, claim, renew, move or take_back
-	detail string    // why it waits; empty if nothing has gone wrong
-	free   bool      // nobody has paid for its pass
-}
-
-// addTo counts the step, which people see as w.
-func (s step) addTo(p *paystatus.Status, w paystatus.Wait) {
-	p.Waiting++
-	p.Oldest = older(p.Oldest, w)
-
-	isAwaited := s.kind == "claim" || s.kind == move || s.kind == renewal
-	switch {
-	case s.kind == takeBack:
-		p.Burns++
-		p.OldestBurn = older(p.OldestBurn, w)
-	case isAwaited && !s.free: // or strangers could raise an urgent alert
-		p.OldestBuyer = older(p.OldestBuyer, w)
-	}
 }
 
 // older returns the step that has waited longer. Of a list of gifts, it prefers one that says why.
@@ -89,14 +76,15 @@ func (c *collection) openLinks() (n int) {
 	return n
 }
 
-// eachWait reports the unfinished steps of a collection.
-func (c *collection) eachWait(fn func(step)) {
+// eachWait reports the unfinished steps of a collection. Since is zero if it is not known. A free pass has no buyer, or
+// strangers could raise an urgent alert.
+func (c *collection) eachWait(fn func(w paystatus.Wait, hasBuyer bool)) {
 	if c.State.open() {
-		fn(step{since: c.CreatedAt, kind: "deploy", detail: c.Detail})
+		fn(paystatus.Wait{Since: c.CreatedAt, Step: "deploy", Detail: c.Detail}, false)
 	}
 	for _, one := range c.sales {
 		if one.State.open() && !one.Closed && !one.ByCreator {
-			fn(step{since: one.CreatedAt, kind: "sell", detail: one.Detail})
+			fn(paystatus.Wait{Since: one.CreatedAt, Step: "sell", Detail: one.Detail}, false)
 		}
 	}
 	for _, p := range c.passes {
@@ -107,13 +95,13 @@ func (c *collection) eachWait(fn func(step)) {
 		switch {
 		case !p.State.open() || p.leaving():
 		case p.order != nil:
-			fn(step{since: p.AskedAt, kind: "claim", detail: p.Detail, free: p.free})
+			fn(paystatus.Wait{Since: p.AskedAt, Step: "claim", Detail: p.Detail}, !p.free)
 		default:
-			fn(step{since: p.AskedAt, kind: "gift", detail: p.Detail})
+			fn(paystatus.Wait{Since: p.AskedAt, Step: "gift", Detail: p.Detail}, false)
 		}
 		for _, ch := range p.Changes {
 			if ch.State.open() {
-				fn(step{since: ch.AskedAt, kind: ch.Kind, detail: cmp.Or(ch.Detail, mintingDetail), free: p.free})
+				fn(paystatus.Wait{Since: ch.AskedAt, Step: ch.Kind, Detail: cmp.Or(ch.Detail, mintingDetail)}, !p.free)
 			}
 		}
 	}

@@ -1,12 +1,15 @@
 package passes
 
 import (
+	"cmp"
 	"crypto/hmac"
 	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
 	"sync"
 	"time"
+
+	"golang.org/x/sync/semaphore"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
@@ -19,10 +22,10 @@ import (
 type registry struct {
 	cfg           Config
 	startedAt     time.Time
-	sharedTurns   map[model.ChainID]turn // for deploying a contract that a chain's collections share
-	standingReads chan struct{}          // has a value for each read of Standing
-	made          sync.Map               // has each collection as a model.TokenRef, for readers that must not wait for a write
-	pages         sync.Map               // the same by page id, for those with a profile
+	sharedTurns   map[model.ChainID]*semaphore.Weighted // for deploying a contract that a chain's collections share
+	standingReads *semaphore.Weighted
+	made          sync.Map // has each collection as a model.TokenRef, for readers that must not wait for a write
+	pages         sync.Map // the same by page id, for those with a profile
 
 	mu          sync.Mutex // guards what follows, and the order of writes
 	collections map[model.Address]*collection
@@ -56,13 +59,13 @@ type collection struct {
 	roles    roleState
 	profile  *profile // nil for the contract of releases up to 0.4
 
-	pastTurn turn              // guards past, instead of registry.mu
-	past     model.PassHistory // zero until it is read
+	pastTurn *semaphore.Weighted // guards past, during calls to a provider
+	past     model.PassHistory   // zero until it is read
 }
 
 func (cfg Config) newCollection(c Collection) *collection {
 	return &collection{Collection: c, key: cfg.Key, payer: cfg.Payers[c.Chain], passes: map[int64]*pass{}, orders: map[model.Hash]*order{},
-		reserved: map[int64]*order{}, sales: map[model.Address]*sale{}, busy: map[int64]bool{}, pastTurn: newTurn(),
+		reserved: map[int64]*order{}, sales: map[model.Address]*sale{}, busy: map[int64]bool{}, pastTurn: semaphore.NewWeighted(1),
 		paid: map[int64]paidTerms{}, holds: map[string]bool{}}
 }
 
@@ -82,6 +85,11 @@ func (s *registry) find(contract model.Address) (*collection, error) {
 	}
 	return nil, fault.New("origin/shop/passes", fault.NotFound,
 		"this origin did not deploy a collection at %s", evm.Checksum(contract))
+}
+
+// orEmpty is find for readers, to whom an unknown collection is one without records. Needs s.mu.
+func (s *registry) orEmpty(contract model.Address) *collection {
+	return cmp.Or(s.collections[contract], &collection{})
 }
 
 // usable finds a collection for which transactions can be sent. Needs s.mu.

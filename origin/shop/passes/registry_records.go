@@ -45,11 +45,7 @@ func (s *sale) key() []byte {
 	return append([]byte{saleRow}, s.Contract[:]...)
 }
 
-// save stores all records or none. Needs s.mu.
-func (s Collections) save(c *collection, records ...record) error {
-	return s.saveAll(map[*collection][]record{c: records})
-}
-
+// saveAll stores all records or none. Needs s.mu.
 func (s *registry) saveAll(all map[*collection][]record) error {
 	var keys, values [][]byte
 	for c, records := range all {

@@ -183,10 +183,8 @@ func (s Sales) EndSale(contract, at model.Address) error {
 func (s Sales) Of(contract model.Address) (out []Sale) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if c := s.collections[contract]; c != nil {
-		for _, one := range c.sales {
-			out = append(out, one.Sale)
-		}
+	for _, one := range s.orEmpty(contract).sales {
+		out = append(out, one.Sale)
 	}
 	slices.SortFunc(out, func(a, b Sale) int { return b.CreatedAt.Compare(a.CreatedAt) })
 	return out

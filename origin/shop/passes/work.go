@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"strconv"
 	"time"
 
@@ -24,13 +25,12 @@ const untilTomorrow = "the operator's daily budget is used up: this continues to
 type work struct {
 	*registry
 	c      *collection
-	payer  Payer
 	reorgs int // of the collection, when the step began
 }
 
 // newWork needs s.mu.
 func (s *registry) newWork(c *collection) work {
-	return work{registry: s, c: c, payer: c.payer, reorgs: c.reorgs}
+	return work{registry: s, c: c, reorgs: c.reorgs}
 }
 
 // outdated reports whether a reorg has reopened any of the collection's steps since this one began. What it has
@@ -50,6 +50,21 @@ func (w work) checkCurrent() error {
 // jobKey names the deployment (number 0) or a gift of a collection in the Ledger.
 func jobKey(contract model.Address, number int64) string {
 	return "pass/" + contract.String() + "/" + strconv.FormatInt(number, 10)
+}
+
+// pay sends one of the team's transactions, at most once for its key, and waits for its block.
+func (s worker) pay(ctx context.Context, chain model.ChainID, key string, send func(model.PaymentLog) error) error {
+	_, err := s.cfg.Ledger.Pay(ctx, sponsor.Job{Key: key, Chain: chain}, func(string) {}, send)
+	return err
+}
+
+// deployShared is pay for a contract that a chain's collections share. Several may need it at once.
+func (s worker) deployShared(ctx context.Context, chain model.ChainID, name string, send func(model.PaymentLog) error) error {
+	if err := s.sharedTurns[chain].Acquire(ctx, 1); err != nil {
+		return err
+	}
+	defer s.sharedTurns[chain].Release(1)
+	return s.pay(ctx, chain, fmt.Sprintf("%s/%d", name, chain), send)
 }
 
 // isFinal reports whether an error is the chain's last word. All others are retried.
@@ -139,19 +154,3 @@ func (w work) about(p pass, e passEvent) passEvent {
 	}
 	return e
 }
-
-// turn is a lock that is held during calls to a provider, so that waiting for it must end with a context.
-type turn chan struct{}
-
-func newTurn() turn { return make(turn, 1) }
-
-func (t turn) take(ctx context.Context) error {
-	select {
-	case t <- struct{}{}:
-		return nil
-	case <-ctx.Done():
-		return fault.As("origin/shop/passes", fault.Unavailable, context.Cause(ctx))
-	}
-}
-
-func (t turn) end() { <-t }

@@ -63,19 +63,12 @@ func (s *registry) batchSize(chain model.ChainID) int {
 
 // setUpBatches deploys the minter if the chain has none, and lets it mint in a collection.
 func (s worker) setUpBatches(ctx context.Context, c *collection) due.Result {
-	pay := func(key string, send func(context.Context, model.Address, model.PaymentLog) error) error {
-		_, err := s.cfg.Ledger.Pay(ctx, sponsor.Job{Key: key, Chain: c.Chain}, func(string) {},
-			func(log model.PaymentLog) error { return send(ctx, c.Contract, log) })
-		return err
-	}
-	err := s.sharedTurns[c.Chain].take(ctx)
+	err := s.deployShared(ctx, c.Chain, "minter", func(log model.PaymentLog) error { return c.payer.DeployMinter(ctx, c.Contract, log) })
 	if err == nil {
-		err = pay(fmt.Sprintf("minter/%d", c.Chain), c.payer.DeployMinter)
-		s.sharedTurns[c.Chain].end()
+		key := fmt.Sprintf("minter/%d/%s", c.Chain, c.Contract)
+		err = s.pay(ctx, c.Chain, key, func(log model.PaymentLog) error { return c.payer.GrantMinter(ctx, c.Contract, log) })
 	}
-	if err == nil {
-		err = pay(fmt.Sprintf("minter/%d/%s", c.Chain, c.Contract), c.payer.GrantMinter)
-	}
+
 	if ctx.Err() != nil {
 		return due.Idle
 	}
@@ -146,7 +139,7 @@ func (w work) leaveOutUnusual(ctx context.Context, all []*firstMint) (block mode
 	if err != nil {
 		return block, all, err
 	}
-	mintable, err := w.payer.Mintable(ctx, w.batchOf(block, all))
+	mintable, err := w.c.payer.Mintable(ctx, w.batchOf(block, all))
 	if err != nil {
 		return block, all, err
 	}
@@ -177,7 +170,7 @@ func (w work) payForBatch(ctx context.Context, block model.BlockRef, all []*firs
 		job.Parts = append(job.Parts, jobKey(w.c.Contract, m.Number))
 	}
 	return w.cfg.Ledger.Pay(ctx, job, w.noteSent(all...), func(log model.PaymentLog) error {
-		return w.payer.MintAll(ctx, w.batchOf(block, all), log)
+		return w.c.payer.MintAll(ctx, w.batchOf(block, all), log)
 	})
 }
 

@@ -49,9 +49,9 @@ func (a *attempt) run(ctx context.Context) (err error) {
 		case burnPass:
 			ev, err = a.saveAndPay(ctx, func(log model.PaymentLog) error { return a.burn(ctx, log) })
 		case mintPass:
-			ev, err = a.saveAndPay(ctx, func(log model.PaymentLog) error { return a.payer.MintAgain(ctx, a.readAt, e.as, log) })
+			ev, err = a.saveAndPay(ctx, func(log model.PaymentLog) error { return a.c.payer.MintAgain(ctx, a.readAt, e.as, log) })
 		case renewPass:
-			ev, err = a.pay(ctx, func(log model.PaymentLog) error { return a.payer.Renew(ctx, a.readAt, e.by, log) })
+			ev, err = a.pay(ctx, func(log model.PaymentLog) error { return a.c.payer.Renew(ctx, a.readAt, e.by, log) })
 		case retryLater:
 			return fault.New("origin/shop/passes.change", fault.Unavailable, "%s", e.reason)
 		case finish:
@@ -93,9 +93,9 @@ func (a *attempt) job(at changePhase) sponsor.Job {
 
 func (a *attempt) burn(ctx context.Context, log model.PaymentLog) error {
 	if a.state.Kind == move && !a.state.leaving {
-		return a.payer.BurnToMove(ctx, a.readAt, log)
+		return a.c.payer.BurnToMove(ctx, a.readAt, log)
 	}
-	return a.payer.Burn(ctx, a.readAt, log)
+	return a.c.payer.Burn(ctx, a.readAt, log)
 }
 
 func (a *attempt) readPass(ctx context.Context) (event, error) {

@@ -18,44 +18,33 @@ import (
 const otherKey = "only the key that the operator had when this pass was created can deploy it: create another"
 
 // code returns the creation code of a collection. Needs s.mu once the collection is in the registry.
-func (c *collection) code(payer Payer) []byte {
+func (c *collection) code() []byte {
 	if c.profile == nil {
-		return payer.OlderPassCode(c.Name, c.Symbol)
+		return c.payer.OlderPassCode(c.Name, c.Symbol)
 	}
-	return payer.PassCode(c.Name, c.Symbol, Profile{}.onChain(c.profile.FirstPage, 0))
-}
-
-// deployImplementation deploys the contract of which a chain's collections are clones, unless it exists.
-func (w work) deployImplementation(ctx context.Context) error {
-	if err := w.sharedTurns[w.c.Chain].take(ctx); err != nil {
-		return err
-	}
-	defer w.sharedTurns[w.c.Chain].end()
-	job := sponsor.Job{Key: fmt.Sprintf("implementation/%d", w.c.Chain), Chain: w.c.Chain}
-	_, err := w.cfg.Ledger.Pay(ctx, job, func(string) {}, func(log model.PaymentLog) error {
-		return w.payer.DeployImplementation(ctx, log)
-	})
-	return err
+	return c.payer.PassCode(c.Name, c.Symbol, Profile{}.onChain(c.profile.FirstPage, 0))
 }
 
 // deploy makes a collection.
 func (s worker) deploy(ctx context.Context, c *collection) due.Result {
 	s.mu.Lock()
 	w, was := s.newWork(c), c.Collection
-	code, isClone := c.code(w.payer), c.profile != nil
+	code, isClone := c.code(), c.profile != nil
 	s.mu.Unlock()
 	job := sponsor.Job{Key: jobKey(c.Contract, 0), Chain: c.Chain}
 	out, err := s.cfg.Ledger.Pay(ctx, job, func(tx string) { w.noteDeployment(Sent, "", tx) }, func(log model.PaymentLog) error {
-		if w.payer.AddressOf(c.Salt, code) != c.Contract { // the code names its admin
+		if w.c.payer.AddressOf(c.Salt, code) != c.Contract { // the code names its admin
 			return fault.New("origin/shop/passes.deploy", fault.Conflict, otherKey)
 		}
 		if !isClone {
-			return w.payer.Deploy(ctx, c.Salt, code, log)
+			return w.c.payer.Deploy(ctx, c.Salt, code, log)
 		}
-		if err := w.deployImplementation(ctx); err != nil {
+
+		implementation := func(log model.PaymentLog) error { return c.payer.DeployImplementation(ctx, log) }
+		if err := s.deployShared(ctx, c.Chain, "implementation", implementation); err != nil {
 			return err
 		}
-		return w.payer.DeployClone(ctx, c.Salt, code, log)
+		return w.c.payer.DeployClone(ctx, c.Salt, code, log)
 	})
 	if isFinal(err) {
 		err = cmp.Or(w.tell(ctx, failure(job.Key, "deploy", err)), err)
@@ -96,9 +85,8 @@ func (s worker) writeProfile(ctx context.Context, c *collection) due.Result {
 	s.mu.Lock()
 	w, was := s.newWork(c), *c.profile
 	s.mu.Unlock()
-	job := sponsor.Job{Key: profileJob + "/" + c.Contract.String() + "/" + strconv.Itoa(was.Version), Chain: c.Chain}
-	_, err := s.cfg.Ledger.Pay(ctx, job, func(string) {}, func(log model.PaymentLog) error {
-		return w.payer.SetProfile(ctx, c.Contract, was.onChain(s.pageOf(c), was.Version), log)
+	err := s.pay(ctx, c.Chain, profileJob+"/"+c.Contract.String()+"/"+strconv.Itoa(was.Version), func(log model.PaymentLog) error {
+		return w.c.payer.SetProfile(ctx, c.Contract, was.onChain(s.pageOf(c), was.Version), log)
 	})
 	if ctx.Err() != nil {
 		return due.Blocked
@@ -121,8 +109,8 @@ const factoryJob = "passkeys"
 // deployFactory puts the factory of passkey accounts on a chain. Our nodes need none, but anybody else who checks
 // such a login does, including watchers of older releases.
 func (s worker) deployFactory(ctx context.Context, chain model.ChainID) due.Result {
-	payer, job := s.cfg.Payers[chain], sponsor.Job{Key: fmt.Sprintf("%s/%d", factoryJob, chain), Chain: chain}
-	_, err := s.cfg.Ledger.Pay(ctx, job, func(string) {}, func(log model.PaymentLog) error {
+	payer := s.cfg.Payers[chain]
+	err := s.pay(ctx, chain, fmt.Sprintf("%s/%d", factoryJob, chain), func(log model.PaymentLog) error {
 		return payer.Deploy(ctx, model.Hash{}, payer.FactoryCode(), log)
 	})
 	if err != nil {

@@ -138,18 +138,18 @@ func (w work) mintOnce(ctx context.Context, m *firstMint, log model.PaymentLog) 
 	}
 	token := model.PassAt{Contract: w.c.Contract, ID: m.id(), Block: block}
 	if past.Burnt[token.ID] || m.leaving() {
-		if recipient, err := w.payer.Recipient(ctx, token, past.Since); err != nil || !recipient.IsZero() {
+		if recipient, err := w.c.payer.Recipient(ctx, token, past.Since); err != nil || !recipient.IsZero() {
 			return recipient, err
 		}
 	}
 	if m.leaving() {
 		return model.Wallet{}, errTakenBack
 	}
-	refusal := w.payer.Mint(ctx, token, m.stateAfter(block), log)
+	refusal := w.c.payer.Mint(ctx, token, m.stateAfter(block), log)
 	if !isFinal(refusal) {
 		return model.Wallet{}, refusal
 	}
-	if recipient, err := w.payer.Recipient(ctx, token, past.Since); err != nil || !recipient.IsZero() {
+	if recipient, err := w.c.payer.Recipient(ctx, token, past.Since); err != nil || !recipient.IsZero() {
 		return recipient, err
 	}
 	return model.Wallet{}, refusal
@@ -162,15 +162,15 @@ func (w work) readPast(ctx context.Context, block uint64) (model.BlockRef, model
 	if err != nil {
 		return at, model.PassHistory{}, err
 	}
-	if err := w.c.pastTurn.take(ctx); err != nil {
+	if err := w.c.pastTurn.Acquire(ctx, 1); err != nil {
 		return at, model.PassHistory{}, err
 	}
-	defer w.c.pastTurn.end()
+	defer w.c.pastTurn.Release(1)
 	if w.c.past.Burnt == nil {
 		w.mu.Lock()
 		deployment := w.c.Transaction
 		w.mu.Unlock()
-		w.c.past, err = w.payer.History(ctx, w.c.Contract, deployment, at)
+		w.c.past, err = w.c.payer.History(ctx, w.c.Contract, deployment, at)
 	}
 	return at, w.c.past, err
 }
@@ -259,11 +259,11 @@ func (w work) updateGifts(all []*firstMint, do func(*pass, *firstMint)) bool {
 // countInSale uses up one of the sale's passes for a free order. The order's key is the salt, so that happens once.
 func (w work) countInSale(ctx context.Context, m *firstMint) error {
 	w.mu.Lock()
-	salt, code := m.order.Key, w.payer.TicketCode(m.order.Sale, w.c.Contract)
+	salt, code := m.order.Key, w.c.payer.TicketCode(m.order.Sale, w.c.Contract)
 	w.mu.Unlock()
 	key := "ticket/" + w.c.Contract.String() + "/" + m.id()
 	out, err := w.cfg.Ledger.Pay(ctx, sponsor.Job{Key: key, Chain: w.c.Chain, Claim: key, Free: true}, func(string) {},
-		func(log model.PaymentLog) error { return w.payer.Deploy(ctx, salt, code, log) })
+		func(log model.PaymentLog) error { return w.c.payer.Deploy(ctx, salt, code, log) })
 	switch {
 	case isFinal(err): // the CREATE2 deployer passes no reason on
 		return errSaleOver

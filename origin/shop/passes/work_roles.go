@@ -11,7 +11,6 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/shop/due"
-	"github.com/streamgate/streamgate/origin/shop/sponsor"
 )
 
 const (
@@ -109,8 +108,7 @@ func (s worker) noteRoles(c *collection, roles model.PassRoles) {
 // pool.
 func (s worker) grantAdmin(ctx context.Context, collections []*collection) due.Result {
 	for _, c := range collections {
-		job := sponsor.Job{Key: "admin/" + s.cfg.Admin.String() + "/" + c.Contract.String(), Chain: c.Chain}
-		_, err := s.cfg.Ledger.Pay(ctx, job, func(string) {}, func(log model.PaymentLog) error {
+		err := s.pay(ctx, c.Chain, "admin/"+s.cfg.Admin.String()+"/"+c.Contract.String(), func(log model.PaymentLog) error {
 			return c.payer.GrantAdmin(ctx, c.Contract, s.cfg.Admin, log)
 		})
 		if ctx.Err() != nil {
