@@ -2,8 +2,6 @@ package api
 
 import (
 	"context"
-	"errors"
-	"io"
 	"net/http"
 
 	"github.com/streamgate/streamgate/internal/conf/brand"
@@ -67,15 +65,12 @@ func (s *Server) putLogo(w http.ResponseWriter, r *http.Request) error {
 	const op = "origin/api.putLogo"
 	_, cancel := withPosterTime(w, r)
 	defer cancel()
-	picture, err := io.ReadAll(http.MaxBytesReader(w, r.Body, brand.MaxLogo))
-	if _, tooLarge := errors.AsType[*http.MaxBytesError](err); tooLarge {
-		return fault.New(op, fault.TooLarge, "the logo is larger than %d KiB: scale it down, or choose it in the studio, which does that",
-			brand.MaxLogo>>10)
-	}
-	if err == nil {
-		_, err = brand.NewLogo(picture)
-	}
+	picture, err := rest.ReadUpTo(w, r, brand.MaxLogo, "the logo is larger than %d KiB: scale it down, or choose it in the studio, which does that",
+		brand.MaxLogo>>10)
 	if err != nil {
+		return err
+	}
+	if _, err := brand.NewLogo(picture); err != nil {
 		return fault.As(op, fault.Invalid, err)
 	}
 	return s.editSite(w, r, func(front *model.Storefront) { front.Logo = picture })

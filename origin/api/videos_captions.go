@@ -3,8 +3,6 @@ package api
 import (
 	"bytes"
 	"context"
-	"errors"
-	"io"
 	"net/http"
 	"strconv"
 	"time"
@@ -159,9 +157,6 @@ func captionsIn(w http.ResponseWriter, r *http.Request) (ch texttrack.Change, er
 	until := time.Now().Add(captionsTime)
 	rc := http.NewResponseController(w)
 	_, _ = rc.SetReadDeadline(until), rc.SetWriteDeadline(until) // fails only with httptest's recorder
-	ch.File, err = io.ReadAll(http.MaxBytesReader(w, r.Body, caption.MaxFileBytes))
-	if tooBig := (*http.MaxBytesError)(nil); errors.As(err, &tooBig) {
-		return ch, fault.New(op, fault.TooLarge, "the file is larger than %d bytes", caption.MaxFileBytes)
-	}
-	return ch, fault.As(op, fault.Invalid, err)
+	ch.File, err = rest.ReadUpTo(w, r, caption.MaxFileBytes, "the file is larger than %d bytes", caption.MaxFileBytes)
+	return ch, err
 }

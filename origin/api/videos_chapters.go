@@ -1,11 +1,8 @@
 package api
 
 import (
-	"errors"
-	"io"
 	"net/http"
 
-	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/media/chapterlist"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/rest"
@@ -34,16 +31,12 @@ func (s *Server) putChapters(w http.ResponseWriter, r *http.Request) error {
 }
 
 func (s *Server) chaptersInBody(w http.ResponseWriter, r *http.Request) (id model.VideoID, list chapterlist.List, err error) {
-	const op = "origin/api.chaptersInBody"
 	if id, err = rest.VideoID(r); err != nil {
 		return id, list, err
 	}
-	file, err := io.ReadAll(http.MaxBytesReader(w, r.Body, chapterlist.MaxBytes))
-	if _, tooBig := errors.AsType[*http.MaxBytesError](err); tooBig {
-		return id, list, fault.New(op, fault.TooLarge, "the file is larger than %d bytes: is it the right file?", chapterlist.MaxBytes)
-	}
+	file, err := rest.ReadUpTo(w, r, chapterlist.MaxBytes, "the file is larger than %d bytes: is it the right file?", chapterlist.MaxBytes)
 	if err != nil {
-		return id, list, fault.As(op, fault.Invalid, err)
+		return id, list, err
 	}
 	v, err := s.Videos.Get(r.Context(), id)
 	if err != nil {

@@ -2,8 +2,6 @@ package api
 
 import (
 	"context"
-	"errors"
-	"io"
 	"mime"
 	"net/http"
 	"strconv"
@@ -108,12 +106,7 @@ func withPosterTime(w http.ResponseWriter, r *http.Request) (context.Context, co
 }
 
 func readPicture(w http.ResponseWriter, r *http.Request) ([]byte, error) {
-	const op = "origin/api.readPicture"
-	picture, err := io.ReadAll(http.MaxBytesReader(w, r.Body, pack.MaxPictureBytes))
-	if tooBig := (*http.MaxBytesError)(nil); errors.As(err, &tooBig) {
-		return nil, fault.New(op, fault.TooLarge, "the picture is larger than %d bytes", pack.MaxPictureBytes)
-	}
-	return picture, fault.As(op, fault.Invalid, err)
+	return rest.ReadUpTo(w, r, pack.MaxPictureBytes, "the picture is larger than %d bytes", pack.MaxPictureBytes)
 }
 
 // deletePoster answers DELETE /v1/videos/{video}/poster.

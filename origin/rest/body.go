@@ -2,9 +2,7 @@ package rest
 
 import (
 	"encoding/json"
-	"errors"
 	"fmt"
-	"io"
 	"mime"
 	"net/http"
 	"strconv"
@@ -23,17 +21,12 @@ const (
 
 // ReadBody reads a JSON body of at most 1 MiB.
 func ReadBody(w http.ResponseWriter, r *http.Request) ([]byte, error) {
-	const op = "origin/rest.ReadBody"
 	if ct := r.Header.Get("Content-Type"); ct != "" {
 		if media, _, err := mime.ParseMediaType(ct); err != nil || media != "application/json" {
 			return nil, WrongMediaType("application/json")
 		}
 	}
-	raw, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxBody))
-	if tooBig := (*http.MaxBytesError)(nil); errors.As(err, &tooBig) {
-		return nil, fault.New(op, fault.TooLarge, "the body is larger than %d bytes", maxBody)
-	}
-	return raw, fault.As(op, fault.Invalid, err)
+	return ReadUpTo(w, r, maxBody, "the body is larger than %d bytes", maxBody)
 }
 
 // ReadJSON reads a JSON object of at most 1 MiB into v. It refuses members that v does not have.

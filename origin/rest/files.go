@@ -21,15 +21,20 @@ const (
 	maxWalletListBytes = 4 << 20
 )
 
-// ReadList reads a list of wallets or orders, in any encoding.
-func ReadList(w http.ResponseWriter, r *http.Request) ([]byte, error) {
-	const op = "origin/rest.ReadList"
-	raw, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxWalletListBytes))
-	if tooBig := (*http.MaxBytesError)(nil); errors.As(err, &tooBig) {
-		return nil, fault.New(op, fault.TooLarge,
-			"the list is larger than %d MiB: split it, or delete the columns that you do not need", maxWalletListBytes>>20)
+// ReadUpTo reads a request's body. Above the limit, it fails with TooLarge and the given message.
+func ReadUpTo(w http.ResponseWriter, r *http.Request, limit int64, format string, args ...any) ([]byte, error) {
+	const op = "origin/rest.ReadUpTo"
+	raw, err := io.ReadAll(http.MaxBytesReader(w, r.Body, limit))
+	if _, isTooLarge := errors.AsType[*http.MaxBytesError](err); isTooLarge {
+		return nil, fault.New(op, fault.TooLarge, format, args...)
 	}
 	return raw, fault.As(op, fault.Invalid, err)
+}
+
+// ReadList reads a list of wallets or orders, in any encoding.
+func ReadList(w http.ResponseWriter, r *http.Request) ([]byte, error) {
+	return ReadUpTo(w, r, maxWalletListBytes,
+		"the list is larger than %d MiB: split it, or delete the columns that you do not need", maxWalletListBytes>>20)
 }
 
 // SendJPEG answers with a picture that only the caller may cache.
