@@ -24,7 +24,7 @@ means, on all chains of the cluster. Names are those of contracts that gates use
 			}
 			return api.With(func(c *client.Client) error {
 				if *asJSON {
-					return kit.CallAndPrint(cmd, c, "GET", "/v1/contracts:lookup?"+q.Encode())
+					return api.CallAndPrint(cmd.Context(), "GET", "/v1/contracts:lookup?"+q.Encode())
 				}
 				var got struct {
 					Found []struct {

@@ -17,9 +17,7 @@ func gateCmd(d Deps, api *kit.API) *cobra.Command {
 	parent.PersistentFlags().BoolVar(&api.JSON, "json", false, "print JSON")
 	show := &cobra.Command{Use: "show VIDEO", Short: "Print a video's gate", Example: "  streamgate gate show hd2k4...", Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return api.With(func(c *client.Client) error {
-				return kit.CallAndPrint(cmd, c, "GET", client.Path("/v1/videos/%s/gate", args[0]))
-			})
+			return api.CallAndPrint(cmd.Context(), "GET", client.Path("/v1/videos/%s/gate", args[0]))
 		}}
 	set := &cobra.Command{Use: "set VIDEO FILE", Short: "Set a video's gate from a JSON file (- for standard input)", Args: cobra.ExactArgs(2),
 		Example: "  streamgate gate set hd2k4... gate.json\n  echo '{\"public\": true}' | streamgate gate set hd2k4... -"}

@@ -53,9 +53,7 @@ which is how they sign in from then on. The link works once, so send it to nobod
 		Example: "  streamgate member invite Ada --role editor\n  streamgate member invite 'Grace Hopper' --role owner --ttl 24h",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			var out person
-			err := api.With(func(c *client.Client) error {
-				return c.Call(cmd.Context(), "POST", "/v1/invitations", map[string]any{"name": args[0], "role": role, "expires_in": ttl.String()}, &out)
-			})
+			err := api.Call(cmd.Context(), "POST", "/v1/invitations", map[string]any{"name": args[0], "role": role, "expires_in": ttl.String()}, &out)
 			if err != nil {
 				return err
 			}
@@ -85,9 +83,7 @@ who is asking.`,
 				URL       string    `json:"url"`
 				ExpiresAt time.Time `json:"expires_at"`
 			}
-			err := api.With(func(c *client.Client) error {
-				return c.Call(cmd.Context(), "POST", client.Path("/v1/members/%s:recover", args[0]), map[string]any{"keep_passkeys": keep}, &out)
-			})
+			err := api.Call(cmd.Context(), "POST", client.Path("/v1/members/%s:recover", args[0]), map[string]any{"keep_passkeys": keep}, &out)
 			if err != nil {
 				return err
 			}

@@ -132,9 +132,7 @@ func originGates(api *kit.API) gateSource {
 	return func(ctx context.Context, v model.VideoID) (json.RawMessage, error) {
 		a, ok := cache[v]
 		if !ok {
-			a.err = api.With(func(c *client.Client) error {
-				return c.Call(ctx, "GET", client.Path("/v1/videos/%s/gate", string(v)), nil, &a.gate)
-			})
+			a.err = api.Call(ctx, "GET", client.Path("/v1/videos/%s/gate", string(v)), nil, &a.gate)
 			cache[v] = a
 		}
 		return a.gate, a.err

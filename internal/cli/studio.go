@@ -9,7 +9,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/streamgate/streamgate/internal/cli/kit"
-	"github.com/streamgate/streamgate/internal/client"
 )
 
 // loginLink is an answer of POST /v1/login_links.
@@ -27,9 +26,7 @@ others: invite them with 'streamgate member invite'.`,
 		Example: "  streamgate studio\n  streamgate studio --no-browser   # on a server: open the link on your computer",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			var out loginLink
-			err := api.With(func(c *client.Client) error {
-				return c.Call(cmd.Context(), "POST", "/v1/login_links", map[string]any{}, &out)
-			})
+			err := api.Call(cmd.Context(), "POST", "/v1/login_links", map[string]any{}, &out)
 			if err != nil {
 				return err
 			}

@@ -22,9 +22,7 @@ func videoCmd(d Deps, api *kit.API) *cobra.Command {
 		videoDropPreviousCmd(d, api),
 		&cobra.Command{Use: "delete VIDEO", Short: "Delete a video and all its files", Example: "  streamgate video delete hd2k4...", Args: cobra.ExactArgs(1),
 			RunE: func(cmd *cobra.Command, args []string) error {
-				return api.With(func(c *client.Client) error {
-					return kit.CallAndPrint(cmd, c, "DELETE", client.Path("/v1/videos/%s", args[0]))
-				})
+				return api.CallAndPrint(cmd.Context(), "DELETE", client.Path("/v1/videos/%s", args[0]))
 			}},
 		videoSetCmd(d, api), videoChaptersCmd(d, api), videoPosterCmd(d, api), shop.VideoOfferCmd(api),
 		videoPreviewCmd(d, api), videoSitesCmd(d, api), videoUploadCmd(d, api), videoUploadLinkCmd(d, api),

@@ -7,8 +7,6 @@ import (
 	"io"
 	"os"
 
-	"github.com/spf13/cobra"
-
 	"github.com/streamgate/streamgate/internal/client"
 )
 
@@ -44,12 +42,12 @@ func Show[T any](ctx context.Context, api *API, method, path string, in any, des
 }
 
 // CallAndPrint makes a call without a body and prints the answer, if there is one, as JSON.
-func CallAndPrint(cmd *cobra.Command, c *client.Client, method, path string) error {
+func (a *API) CallAndPrint(ctx context.Context, method, path string) error {
 	var answer any
-	if err := c.Call(cmd.Context(), method, path, nil, &answer); err != nil || answer == nil {
+	if err := a.Call(ctx, method, path, nil, &answer); err != nil || answer == nil {
 		return err
 	}
-	return PrintJSON(cmd.OutOrStdout(), answer)
+	return PrintJSON(a.Out, answer)
 }
 
 // ExportCSV fetches a table, and writes it to the file out, or prints it.
@@ -71,10 +69,6 @@ func ExportCSV(ctx context.Context, api *API, path, out string) error {
 		if err := os.WriteFile(out, csv, 0o600); err != nil {
 			return err
 		}
-		if api.JSON {
-			return PrintJSON(api.Out, map[string]string{"file": out})
-		}
-		_, err = fmt.Fprintln(api.Out, out)
-		return err
+		return api.Print(map[string]string{"file": out}, out)
 	})
 }

@@ -98,9 +98,7 @@ func CheckComplete[T any](w io.Writer, all client.List[T]) error {
 func RemoveCmd(api *API, use, short, example, path string) *cobra.Command {
 	return &cobra.Command{Use: use, Short: short, Args: cobra.ExactArgs(strings.Count(path, "%s")), Example: example,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return api.With(func(c *client.Client) error {
-				return c.Call(cmd.Context(), "DELETE", client.Path(path, args...), nil, nil)
-			})
+			return api.Call(cmd.Context(), "DELETE", client.Path(path, args...), nil, nil)
 		}}
 }
 

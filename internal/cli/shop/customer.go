@@ -41,11 +41,7 @@ func customerShowCmd(api *kit.API) *cobra.Command {
 	return &cobra.Command{Use: "show CUSTOMER", Short: "Print a customer's passes and viewings as JSON", Args: cobra.ExactArgs(1),
 		Example: "  streamgate customer show 0x70997970C51812dc3A010C7d01b50e0d17dc79C8   # a wallet, or an id from the list",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			var out map[string]any
-			if err := api.Call(cmd.Context(), "GET", client.Path("/v1/customers/%s", args[0]), nil, &out); err != nil {
-				return err
-			}
-			return kit.PrintJSON(api.Out, out)
+			return api.CallAndPrint(cmd.Context(), "GET", client.Path("/v1/customers/%s", args[0]))
 		}}
 }
 

@@ -96,7 +96,7 @@ func (o *offerCommand) run(name, path string) error {
 	}
 	return o.api.With(func(c *client.Client) error {
 		if !isChange && !o.remove {
-			return kit.CallAndPrint(o.cmd, c, http.MethodGet, path)
+			return o.api.CallAndPrint(o.cmd.Context(), http.MethodGet, path)
 		}
 		var next offerBody
 		if isChange {
