@@ -78,13 +78,13 @@ func makeStill(ctx context.Context, tools pack.Runner, group []encoder.Frame) (s
 		"-f flv -i pipe:0 -vf trim=start_pts=%d,loop=-1:1,setpts=N/4/TB,format=yuv420p -r 4 -frames:v %d "+
 		"-c:v libx264 -threads 1 -preset veryfast -tune zerolatency -crf 23 -maxrate %[3]d -bufsize %[3]d "+
 		"-x264-params force-cfr=0 -f flv pipe:1", last.Milliseconds(), stillFrames, stillBits))
-	var out cappedBuffer
+	out := sandbox.Buffer{Limit: maxStillBytes}
 	err = tools.Run(ctx, sandbox.Job{Tool: sandbox.FFmpeg, Args: args, Stdin: bytes.NewReader(in), Stdout: &out,
 		Limits: sandbox.Limits{Wall: stillTime, CPU: stillTime}})
 	if err != nil {
 		return nil, err
 	}
-	err = encoder.ReadFLV(bytes.NewReader(out), func(f encoder.Frame) error {
+	err = encoder.ReadFLV(bytes.NewReader(out.Bytes), func(f encoder.Frame) error {
 		still = append(still, f)
 		return nil
 	})
@@ -95,15 +95,4 @@ func makeStill(ctx context.Context, tools pack.Runner, group []encoder.Frame) (s
 		return nil, fmt.Errorf("ffmpeg made %d pictures, want %d from a key frame", len(still), stillFrames)
 	}
 	return still, nil
-}
-
-// cappedBuffer takes up to maxStillBytes.
-type cappedBuffer []byte
-
-func (b *cappedBuffer) Write(p []byte) (int, error) {
-	if len(*b)+len(p) > maxStillBytes {
-		return 0, fmt.Errorf("the still has more than %d bytes", maxStillBytes)
-	}
-	*b = append(*b, p...)
-	return len(p), nil
 }

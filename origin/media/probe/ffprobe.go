@@ -22,18 +22,18 @@ const threads = "4"
 
 // list runs ffprobe to list the tracks. Its warnings name a track that it cannot open.
 func (p *Prober) list(ctx context.Context, path string) (report, error) {
-	out := &limitedBuffer{limit: maxReport}
+	out := &sandbox.Buffer{Limit: maxReport}
 	args := append([]string{"-v", "warning", "-hide_banner", "-format_whitelist", container.Demuxers()}, Flags()...)
 	args = append(args, "-probesize", probeBytes, "-analyzeduration", probeTime, "-show_streams",
 		"-show_entries", "format=format_name,start_time,duration:format_tags=comment", "-of", "json", sandbox.SourcePath)
 	err := p.runner.Run(ctx, sandbox.Job{Tool: sandbox.FFprobe, Args: args, Source: path, Stdout: out, Limits: sandbox.Limits{Wall: p.cfg.Wall}})
-	if out.over {
+	if out.Over {
 		return report{}, refuse(fault.TooLarge, "the file has too many tracks or too much metadata")
 	}
 	if err != nil {
 		return report{}, err
 	}
-	return readReport(out.buf)
+	return readReport(out.Bytes)
 }
 
 // maxCodecs is the limit for the list of codecs. ffmpeg 9 prints 40 KB.
@@ -46,11 +46,11 @@ func (p *Prober) codecs(ctx context.Context) (map[string]bool, error) {
 	if p.able != nil {
 		return p.able, nil
 	}
-	out := &limitedBuffer{limit: maxCodecs}
+	out := &sandbox.Buffer{Limit: maxCodecs}
 	if err := p.runner.Run(ctx, sandbox.Job{Tool: sandbox.FFprobe, Args: []string{"-v", "error", "-hide_banner", "-codecs"}, Stdout: out, Limits: sandbox.Limits{Wall: p.cfg.Wall}}); err != nil {
 		return nil, fault.Wrap("origin/media/probe.codecs", err)
 	}
-	able := readCodecs(string(out.buf))
+	able := readCodecs(string(out.Bytes))
 	if !able["h264"] {
 		return nil, fault.New("origin/media/probe.codecs", fault.Unavailable, "ffmpeg cannot decode H.264, or its list of codecs has an unknown format")
 	}

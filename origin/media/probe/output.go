@@ -2,27 +2,9 @@ package probe
 
 import (
 	"bytes"
-	"errors"
+
+	"github.com/streamgate/streamgate/origin/media/sandbox"
 )
-
-// limitedBuffer collects output up to a limit.
-type limitedBuffer struct {
-	buf   []byte
-	limit int
-	over  bool
-}
-
-var errOver = errors.New("output limit reached")
-
-// Write fails once the limit is exceeded, which ends the run.
-func (b *limitedBuffer) Write(p []byte) (int, error) {
-	if len(b.buf)+len(p) > b.limit {
-		b.over = true
-		return 0, errOver
-	}
-	b.buf = append(b.buf, p...)
-	return len(p), nil
-}
 
 // lines passes each line written to it to take, until take returns false.
 type lines struct {
@@ -46,7 +28,7 @@ func (l *lines) Write(b []byte) (int, error) {
 		}
 		if !l.take(l.part) {
 			l.over = true
-			return 0, errOver
+			return 0, sandbox.ErrOutputLimit
 		}
 		l.part, b = l.part[:0], b[end+1:]
 	}

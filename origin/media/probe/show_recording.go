@@ -38,7 +38,7 @@ func (p *Prober) describeTypicalPicture(ctx context.Context, path string, r repo
 		strconv.FormatFloat(typicalAt.Seconds(), 'f', 3, 64)+"%+#4", "-show_entries",
 		"frame=width,height,sample_aspect_ratio,pix_fmt,color_space,color_transfer,interlaced_frame", "-of", "json",
 		sandbox.SourcePath)
-	out := &limitedBuffer{limit: maxReport}
+	out := &sandbox.Buffer{Limit: maxReport}
 	err := p.runner.Run(ctx,
 		sandbox.Job{Tool: sandbox.FFprobe, Args: args, Source: path, Stdout: out, Limits: sandbox.Limits{Wall: p.cfg.Wall}})
 	if _, damaged := errors.AsType[*sandbox.Failure](err); err != nil && !damaged {
@@ -50,7 +50,7 @@ func (p *Prober) describeTypicalPicture(ctx context.Context, path string, r repo
 			Interlaced int `json:"interlaced_frame"`
 		}
 	}
-	_ = json.Unmarshal(out.buf, &decoded) // without a frame, the first picture decides
+	_ = json.Unmarshal(out.Bytes, &decoded) // without a frame, the first picture decides
 	if len(decoded.Frames) > 0 {
 		frame, s := decoded.Frames[0], &r.Streams[0]
 		s.Width, s.Height, s.SAR = frame.Width, frame.Height, frame.SAR
