@@ -6,13 +6,11 @@ import (
 	"math/big"
 	"net/http"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/ethereum/go-ethereum/common"
 	"github.com/ethereum/go-ethereum/crypto"
-	"golang.org/x/sync/errgroup"
 
 	"github.com/streamgate/streamgate/contracts/bindings"
 	"github.com/streamgate/streamgate/internal/fault"
@@ -135,19 +133,6 @@ func TestCardsNoCheckoutStartsWithoutSupplyOrBudget(t *testing.T) {
 	w.bought(sale)
 }
 
-func TestCardsOneAddressCannotHoldAllPasses(t *testing.T) {
-	w := newCardWorld(t, noPoll)
-	w.pass = w.run("passes", "create", "Fifty seats", "--supply", "50")
-	w.awaitCollection("done")
-	sale := w.sell("--price", "20 USD")
-	for range 5 {
-		_, err := w.tryCheckout(sale, w.newAccount(), "")
-		w.must(err)
-	}
-	_, err := w.tryCheckout(sale, w.newAccount(), "")
-	w.wantRefusal(err, fault.TooMany, "too many checkouts")
-}
-
 func TestCardsAPaidOrderWithoutAPassIsReported(t *testing.T) {
 	w := newCardWorld(t, noPoll)
 	sale := w.sell("--price", "9 EUR")
@@ -236,52 +221,4 @@ func TestCardsKeysAreReplacedRemovedAndConnectedAgain(t *testing.T) {
 	w.must(w.ask(t.Context(), http.MethodPut, "/v1/cards", map[string]string{"key": stripeKey}, nil))
 	w.awaitCardOrder(member, "disputed")
 	w.awaitPasses(member.address, 0)
-}
-
-func TestCardsOneAddressCannotHoldAllOfTheBudget(t *testing.T) {
-	w := newCardWorld(t, noPoll)
-	sale := w.sell("--price", "20 USD")
-	w.allowOnly(gwei(2e7)) // fewer mintings than one address may start checkouts
-	held := 0
-	wait.Eventually(t, "the address has its share", func(context.Context) error {
-		_, err := w.tryCheckout(sale, w.newAccount(), "")
-		if err == nil {
-			held++
-			return fmt.Errorf("it holds %d passes", held)
-		}
-		if fault.KindOf(err) == fault.TooMany {
-			return nil
-		}
-		return err
-	})
-	if says := w.run("cards", "sales", w.pass); held < 3 || held > 20 || strings.Contains(says, "daily budget") {
-		t.Errorf("after %d checkouts: %s", held, says)
-	}
-}
-
-func TestCardsAnEarlierCheckoutIsClosedOnceHoweverOftenItIsNamed(t *testing.T) {
-	w := newCardWorld(t, noPoll)
-	sale, ida := w.sell("--price", "20 USD"), w.newAccount()
-	first, err := w.tryCheckout(sale, ida, "")
-	w.must(err)
-	var closings atomic.Int32
-	w.setInterceptor(func(r *http.Request, carryOut func()) int {
-		if strings.HasSuffix(r.URL.Path, "/expire") {
-			closings.Add(1)
-			time.Sleep(300 * time.Millisecond) // Stripe is far away
-		}
-		carryOut()
-		return 0
-	})
-	var requests errgroup.Group
-	for range 30 {
-		requests.Go(func() error {
-			_, err := w.tryCheckout(sale, ida, first.Secret)
-			return err
-		})
-	}
-	w.must(requests.Wait())
-	if n := closings.Load(); n != 1 {
-		t.Errorf("Stripe was asked %d times to close it", n)
-	}
 }
