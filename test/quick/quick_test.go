@@ -27,7 +27,7 @@ func repository(t *testing.T) string {
 	write(t, dir, files{
 		"go.mod":    "module example\n\ngo 1.26\n",
 		"good/p.go": embeds, "good/sql/views.sql": "a", "good/use.go": "package p\n\nvar Used = Views\n",
-		"bad/p_test.go": failing, "cluster/p_test.go": failing,
+		"bad/p_test.go": failing, "cluster/p_test.go": failing, "origin/api/p_test.go": failing,
 		"tool/go.mod": "module example/tool\n\ngo 1.26\n", "tool/p_test.go": failing,
 		"web/quick.sh": "#!/bin/sh\necho the pages fail; exit 1\n",
 	})
@@ -95,6 +95,7 @@ func TestOnlyWhatHasChangedIsChecked(t *testing.T) {
 		"a deleted package":       {files{"bad/p_test.go": ""}, true, "passed"},
 		"an embedded file":        {files{"good/sql/views.sql": "b"}, true, "example/good"},
 		"test data":               {files{"bad/testdata/x/in.go": "no Go"}, false, "a failing test"},
+		"tested by its parent":    {files{"origin/api/shop/p.go": "package p\n"}, false, "a failing test"},
 		"another module":          {files{"tool/p.go": "package p\n"}, false, "a failing test"},
 		"a cluster test":          {files{"cluster/p.go": "package p\n"}, true, "passed"},
 		"a finding of vet in one": {files{"cluster/p.go": vetFinding}, false, "self-assignment"},

@@ -27,6 +27,8 @@ for file in "${changed[@]}"; do
 	*.go)
 		add "$(dirname "$file")"
 		add test/arch
+		# These packages are tested through the one above them.
+		[[ ! $file =~ ^(origin/api/shop|origin/shop/(cards|passes|due|quota)|internal/cli/(kit|shop))/ ]] || add "${BASH_REMATCH[1]%/*}"
 		[ ! -e "$file" ] || go_files+=("$file")
 		;;
 	go.mod | go.sum) add . ;;
