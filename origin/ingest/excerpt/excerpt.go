@@ -2,7 +2,8 @@
 //
 // Both upload a part of a video again (origin/media/remux), so the usual pipeline transcodes it, once. A clip is a new
 // video. A trim is a replacement of the file, so the video stays as it is until the new one is ready. actors/video runs
-// Supply, repeats it after a restart, and deletes the decrypted upload if any step fails.
+// Supply, repeats it after a restart, and deletes the decrypted upload if any step fails. origin/ingest/pipeline shifts the
+// captions.
 package excerpt
 
 import (

@@ -1,4 +1,5 @@
-// Package mark draws the invisible patterns of a traced video. origin/media/detect reads them in a copy.
+// Package mark draws the invisible patterns of a traced video. origin/media/detect reads them in a copy. Edges choose
+// each viewer's variant, so that is in internal/media/variant.
 //
 // A pattern covers the picture with cells that are one level of luma brighter or darker. The cells are those of a Voronoi
 // diagram, with a new size and new places for each segment, so there is no grid that a viewer could know.

@@ -1,6 +1,8 @@
 // Package passes deploys pass collections for creators who have none, and gives, sells, renews and takes back their
 // passes. The operator's key signs and pays, from the same daily budget as viewers' claims (origin/shop/sponsor).
 //
+// Service lists its subjects, and status.go says how far an order and its pass are.
+//
 // A request only stores what is wanted; Run carries it out (work*.go). Each pass is assigned its token id before it is
 // minted and keeps it through retries, so nobody gets a second one. The sponsor's Ledger pays for each transaction
 // once. Work that exceeds one day's budget resumes the next day.
