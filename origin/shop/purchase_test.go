@@ -165,21 +165,33 @@ func TestOutageOfStripeCostsFewCallsAndNoPayment(t *testing.T) {
 			all = append(all, w.checkout(sale))
 		}
 
+		before := w.callsTo("")
 		w.stripeIsDown.Store(true)
 		for _, p := range all {
 			w.pay(p)
 		}
 		w.wait(5 * time.Minute)
-		before := w.callsTo("")
-		w.wait(10 * time.Minute)
-		if n := w.callsTo("") - before; n > 10*4*3 { // four orders a minute, with three attempts each
-			w.t.Errorf("%d calls in ten minutes", n)
+		if n := w.callsTo("") - before; n > 10*32*3 { // ten rounds of 32 orders, with three attempts each
+			w.t.Errorf("%d calls in five minutes", n)
 		}
 
 		w.stripeIsDown.Store(false)
-		w.wait(2 * time.Minute)
+		w.wait(5 * time.Minute)
 		for _, p := range all {
 			w.want(p, cards.Fulfilled, 1)
 		}
+	})
+}
+
+func TestOrdersThatCannotBeReadHoldUpNoOther(t *testing.T) {
+	simulate(t, setup{losesWebhooks: true, poll: time.Minute}, func(w *world) {
+		w.hidesInvoices.Store(true)
+		for range 15 { // each has two triggers, which together are less than a round
+			w.pay(w.checkout(w.sell("month")))
+		}
+		p := w.pay(w.checkout(w.sell("")))
+
+		w.wait(time.Minute + blockTime)
+		w.want(p, cards.Fulfilled, 1)
 	})
 }

@@ -60,9 +60,10 @@ type world struct {
 	cards                          *cards.Service
 	stop                           func()
 
-	wallets      atomic.Int32
-	stripeIsDown atomic.Bool
-	stripeDelay  atomic.Int64 // a time.Duration
+	wallets       atomic.Int32
+	stripeIsDown  atomic.Bool
+	hidesInvoices atomic.Bool  // as from a key without that permission
+	stripeDelay   atomic.Int64 // a time.Duration
 
 	mu     sync.Mutex                 // guards the rest
 	calls  []string                   // the paths of the requests to Stripe
@@ -133,11 +134,14 @@ func (w *world) callStripe(answer http.ResponseWriter, r *http.Request) {
 	w.mu.Unlock()
 
 	time.Sleep(time.Duration(w.stripeDelay.Load()))
-	if w.stripeIsDown.Load() {
+	switch {
+	case w.stripeIsDown.Load():
 		answer.WriteHeader(http.StatusServiceUnavailable)
-		return
+	case w.hidesInvoices.Load() && r.URL.Path == "/v1/invoices":
+		answer.WriteHeader(http.StatusForbidden)
+	default:
+		w.api.ServeHTTP(answer, r)
 	}
-	w.api.ServeHTTP(answer, r)
 }
 
 func (w *world) takeWebhook(answer http.ResponseWriter, r *http.Request) {

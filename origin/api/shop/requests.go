@@ -112,8 +112,9 @@ func refOf(c passes.Collection) model.TokenRef {
 // whoPays returns an error that says what the operator must set up, unless somebody pays for passes.
 func (s *Handlers) whoPays() error {
 	if s.Passes == nil {
-		return fault.New("origin/api/shop.whoPays", fault.Conflict, "passes are not sponsored here: the operator must set origin.claims.key_file and origin.claims.daily_limits. "+
-			"You can also make passes with a key of your own: streamgate contract deploy access-pass")
+		return fault.New("origin/api/shop.whoPays", fault.Conflict,
+			"passes are not sponsored here: the operator must set origin.claims.key_file and origin.claims.daily_limits. "+
+				"You can also make passes with a key of your own: streamgate contract deploy access-pass")
 	}
 	return nil
 }

@@ -57,6 +57,7 @@ type Service struct {
 	attempts  quota.Counter // the unpaid checkouts, by network address
 
 	settler      *due.Scheduler[string] // of the triggers
+	failures     atomic.Int64           // of triggers, since the last success
 	follower     *due.Scheduler[string] // of the pending orders
 	changes      sync.Map               // has each passes.Change that the follower has yet to see
 	pollNow      due.Signal

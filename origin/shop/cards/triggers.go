@@ -20,6 +20,8 @@ const aboutSession, aboutSubscription, aboutPayment = "session/", "subscription/
 const (
 	// maxTriggers is above what settling all orders takes.
 	maxTriggers = 2 * maxOrders
+	// failuresPerRound is how many triggers fail in a row before all pause. Fewer may have faults of their own.
+	failuresPerRound = 32
 	// The pause after a failure doubles between these.
 	minPause, maxPause = time.Second, 15 * time.Minute
 )
@@ -128,10 +130,15 @@ func (s *Service) triggerTasks(yield func(due.Task[string]) bool) {
 func (s *Service) runTrigger(ctx context.Context, about string, version int) due.Result {
 	err := s.finishTrigger(about, version, s.settleAbout(ctx, about))
 	s.noteResult(ctx, "settle", fault.Wrap("origin/shop/cards.settle "+about, err))
-	if err != nil {
-		return due.Blocked // as a rule, Stripe or the database is down
+
+	if err == nil {
+		s.failures.Store(0)
+		return due.Advanced
 	}
-	return due.Advanced
+	if s.failures.Add(1)%failuresPerRound == 0 {
+		return due.Blocked
+	}
+	return due.Idle
 }
 
 // settleAbout finds the session that a trigger leads to, and settles it.
