@@ -22,10 +22,11 @@ means, on all chains of the cluster. Names are those of contracts that gates use
 			if chain != "" {
 				q.Set("chain", chain)
 			}
+			if *asJSON {
+				return api.CallAndPrint(cmd.Context(), "GET", "/v1/contracts:lookup?"+q.Encode())
+			}
+
 			return api.With(func(c *client.Client) error {
-				if *asJSON {
-					return api.CallAndPrint(cmd.Context(), "GET", "/v1/contracts:lookup?"+q.Encode())
-				}
 				var got struct {
 					Found []struct {
 						Chain     uint64 `json:"chain"`

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"os"
 	"strings"
 	"testing"
 )
@@ -148,5 +149,22 @@ URGENT    it burns
 	}
 	if _, out, _ := call(t, answer, "passes", "payments", "--json"); withoutSpaces(out) != withoutSpaces(body) {
 		t.Errorf("with --json: %s", out)
+	}
+}
+
+func TestTokenFileIsReadOnceForSeveralCalls(t *testing.T) {
+	file := saved(t, "token", "secret\n")
+	var sent []string
+	answer := func(w http.ResponseWriter, r *http.Request) {
+		sent = append(sent, r.Header.Get("Authorization"))
+		if err := os.Truncate(file, 0); err != nil { // as a pipe is empty after its first read
+			t.Error(err)
+		}
+		fmt.Fprint(w, "{}")
+	}
+
+	code, _, errs := call(t, answer, "passes", "set-profile", one, "--description", "Boats", "--token-file", file)
+	if code != ExitDone || fmt.Sprint(sent) != "[Bearer secret Bearer secret]" {
+		t.Errorf("%d %s, with the tokens %q", code, errs, sent)
 	}
 }

@@ -24,6 +24,7 @@ type API struct {
 	Out, Err io.Writer
 	Keyboard io.Reader // nil unless a person is at the terminal
 	System   string    // configuration of the service on this machine
+	token    string    // from the token file, which may be a pipe that can be read only once
 
 	// Flags set the rest.
 	Server, CA string
@@ -85,13 +86,17 @@ func (a *API) client() (*client.Client, error) {
 			}
 		}
 	}
-	if tokenFile != "" {
+	if tokenFile != "" && a.token == "" {
 		b, err := textfile.ReadFile(tokenFile)
 		if err != nil {
 			return nil, Usage(fmt.Errorf("--token-file: %w", err))
 		}
-		cfg.Token = strings.TrimSpace(string(b))
+		a.token = strings.TrimSpace(string(b))
 	}
+	if tokenFile != "" {
+		cfg.Token = a.token
+	}
+
 	c, err := client.New(cfg)
 	if err != nil {
 		return nil, Usage(err)

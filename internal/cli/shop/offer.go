@@ -94,10 +94,11 @@ func (o *offerCommand) run(name, path string) error {
 	if err != nil {
 		return err
 	}
+	if !isChange && !o.remove {
+		return o.api.CallAndPrint(o.cmd.Context(), http.MethodGet, path)
+	}
+
 	return o.api.With(func(c *client.Client) error {
-		if !isChange && !o.remove {
-			return o.api.CallAndPrint(o.cmd.Context(), http.MethodGet, path)
-		}
 		var next offerBody
 		if isChange {
 			if next, err = o.changed(c, path, sales); err != nil {
