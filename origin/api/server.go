@@ -132,7 +132,7 @@ type Parts struct {
 	Traces   *leaks.Service
 }
 
-// complete reports whether all required parts are set.
+// complete reports whether all required parts are set, and Cards comes with Passes.
 func (p Parts) complete() bool {
 	required := []any{
 		p.Videos, p.Posters, p.Captions, p.Series, p.Shop, p.Shows, p.Previews, p.Statistics,
@@ -142,7 +142,8 @@ func (p Parts) complete() bool {
 	}
 	// A nil pointer in an interface is not nil, so the pointers are compared one by one.
 	return !slices.Contains(required, nil) && p.Accounts != nil && p.Viewers != nil && p.Metrics != nil &&
-		p.Labels != nil && p.Passkeys != nil && p.Customers != nil && p.Viewings != nil && p.Traces != nil && (p.Cards == nil) == (p.Passes == nil)
+		p.Labels != nil && p.Passkeys != nil && p.Customers != nil && p.Viewings != nil && p.Traces != nil &&
+		(p.Cards == nil) == (p.Passes == nil)
 }
 
 // Server is the creators' API.

@@ -64,10 +64,12 @@ func callCards(cmd *cobra.Command, api *kit.API, method string, in any) error {
 	if api.JSON {
 		return kit.PrintJSON(api.Out, out)
 	}
+
 	account, isConnected := out["account"].(map[string]any)
 	if !isConnected {
 		return api.Print(out, "no Stripe account is connected")
 	}
+
 	mode := "test (no real money is paid)"
 	if account["live"] == true {
 		mode = "live"

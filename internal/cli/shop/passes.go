@@ -19,6 +19,7 @@ func PassesCmd(api *kit.API) *cobra.Command {
 the operator's key signs and pays, within its daily limit.`,
 		Example: "  streamgate passes create 'Yard Crew 2026' --supply 200\n  streamgate passes give 0xe7f1… crew.txt"}
 	parent.PersistentFlags().BoolVar(&api.JSON, "json", false, "print JSON")
+
 	var symbol, recovery string
 	var lasts time.Duration
 	var supply, chain uint64
@@ -26,7 +27,6 @@ the operator's key signs and pays, within its daily limit.`,
 	create := &cobra.Command{Use: "create NAME", Short: "Create a collection, and print its address", Args: cobra.ExactArgs(1),
 		Example: "  streamgate passes create 'Yard Crew 2026' --supply 200 --chain 8453",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			var made map[string]any
 			in := map[string]any{"name": args[0], "symbol": symbol, "supply": supply, "chain": chain}
 			if recovery != "" { // older origins reject the member
 				in["recovery"] = recovery
@@ -36,6 +36,8 @@ the operator's key signs and pays, within its daily limit.`,
 					return err
 				}
 			}
+
+			var made map[string]any
 			if err := api.Call(cmd.Context(), "POST", "/v1/passes", withLasts(in, lasts), &made); err != nil {
 				return err
 			}
@@ -47,10 +49,11 @@ the operator's key signs and pays, within its daily limit.`,
 	create.Flags().Uint64Var(&chain, "chain", 0, "`ID` of the chain (default: the first on which the operator pays)")
 	create.Flags().DurationVar(&lasts, "lasts", 0, "how long a pass is valid under an erc5643 rule (default: for ever)")
 	profile = NewProfileFlags(create, false)
-	list := kit.ListCmd(api, &cobra.Command{Use: "list", Short: "List the collections that were made here, newest first", Args: cobra.NoArgs, Example: "  streamgate passes list"},
-		"/v1/passes", "passes", "contract", "name", "state", "detail")
-	wallets := kit.ListCmd(api, &cobra.Command{Use: "wallets CONTRACT", Short: "List the status of each pass", Args: cobra.ExactArgs(1), Example: "  streamgate passes wallets 0xe7f1…"},
-		"/v1/passes/%s/wallets", "wallets", "token_id", "wallet", "state", "detail")
+
+	list := kit.ListCmd(api, &cobra.Command{Use: "list", Short: "List the collections that were made here, newest first", Args: cobra.NoArgs,
+		Example: "  streamgate passes list"}, "/v1/passes", "passes", "contract", "name", "state", "detail")
+	wallets := kit.ListCmd(api, &cobra.Command{Use: "wallets CONTRACT", Short: "List the status of each pass", Args: cobra.ExactArgs(1),
+		Example: "  streamgate passes wallets 0xe7f1…"}, "/v1/passes/%s/wallets", "wallets", "token_id", "wallet", "state", "detail")
 	parent.AddCommand(create, passesRetryCmd(api), passesGiveCmd(api), list, wallets,
 		passesHoldersCmd(api), passesRenewCmd(api), passesTakeBackCmd(api), passesReplaceCmd(api),
 		passesLinkCmd(api), passesLinksCmd(api), passesCancelCmd(api), passesOrdersCmd(api),

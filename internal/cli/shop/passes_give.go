@@ -23,6 +23,7 @@ type GivenPasses struct {
 	Notes      []textfile.Note `json:"notes"`
 }
 
+// String is the line for people.
 func (g GivenPasses) String() string {
 	verb := "passes are on their way"
 	if g.Giving == 1 {

@@ -27,6 +27,7 @@ func passesSalesCmd(api *kit.API) *cobra.Command {
 			if err := kit.CheckLimit(cmd, limit); err != nil {
 				return err
 			}
+
 			var all saleLists
 			if err := api.Call(cmd.Context(), "GET", client.Path("/v1/passes/%s/sales", args[0]), nil, &all); err != nil {
 				return err
@@ -35,6 +36,7 @@ func passesSalesCmd(api *kit.API) *cobra.Command {
 				all.Sales = all.Sales[:min(limit, len(all.Sales))]
 				all.TokenSales = all.TokenSales[:min(limit, len(all.TokenSales))]
 			}
+
 			if api.JSON {
 				return kit.PrintJSON(api.Out, all)
 			}

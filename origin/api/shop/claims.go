@@ -143,7 +143,8 @@ func (s *Handlers) moveClaim(w http.ResponseWriter, r *http.Request, in moveRequ
 	return s.sendClaim(w, r, in.linkRequest)
 }
 
-// sendClaim answers POST /v1/claims:read {secret, picture, video}, and ends the other requests for a link. It changes nothing.
+// sendClaim answers POST /v1/claims:read {secret, picture, video}, and changes nothing. Claims and moves give the same
+// answer.
 func (s *Handlers) sendClaim(w http.ResponseWriter, r *http.Request, in linkRequest) error {
 	ctx, cancel := context.WithTimeout(r.Context(), orderWait)
 	defer cancel()

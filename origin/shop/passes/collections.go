@@ -141,7 +141,7 @@ func symbolOf(name string) string {
 
 // Retry begins to deploy a failed collection again, at the same address. For any other, it changes nothing.
 func (s Collections) Retry(contract model.Address) (Collection, error) {
-	return s.edit(contract, s.retry)
+	return s.summaryAfter(contract, s.retry)
 }
 
 // retry needs s.mu.
@@ -158,7 +158,7 @@ func (s Collections) retry(c *collection) error {
 
 // SetRecovery switches recovery by email on or off.
 func (s Collections) SetRecovery(contract model.Address, byMail bool) (Collection, error) {
-	return s.edit(contract, func(c *collection) error { return s.commit(c, &recovery{byMail}) })
+	return s.summaryAfter(contract, func(c *collection) error { return s.commit(c, &recovery{byMail}) })
 }
 
 // List returns all collections, newest first.
@@ -175,11 +175,11 @@ func (s Collections) List() []Collection {
 
 // Get returns a collection; NotFound if this origin did not deploy it.
 func (s Collections) Get(contract model.Address) (Collection, error) {
-	return s.edit(contract, func(*collection) error { return nil })
+	return s.summaryAfter(contract, func(*collection) error { return nil })
 }
 
-// edit calls change with s.mu, and returns the collection as it is then.
-func (s Collections) edit(contract model.Address, change func(*collection) error) (Collection, error) {
+// summaryAfter calls change with s.mu, and returns the collection as it is then.
+func (s Collections) summaryAfter(contract model.Address, change func(*collection) error) (Collection, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	c, err := s.find(contract)
@@ -188,7 +188,7 @@ func (s Collections) edit(contract model.Address, change func(*collection) error
 	}
 
 	err = change(c)
-	return c.summary(), fault.Wrap("origin/shop/passes.edit", err)
+	return c.summary(), fault.Wrap("origin/shop/passes", err)
 }
 
 // Made reports whether a contract is a collection of this origin.

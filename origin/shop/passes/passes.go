@@ -50,7 +50,7 @@ type Config struct {
 	PublicURL string
 }
 
-// Service has the subjects of the package. The names of their files begin with theirs. All are safe for concurrent use.
+// Service has the subjects of the package, whose files are named after them. All are safe for concurrent use.
 type Service struct {
 	Collections Collections
 	Orders      Orders
