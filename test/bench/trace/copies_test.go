@@ -63,7 +63,7 @@ type leak struct {
 
 const half = "scale=640:360"
 
-func leaks() []leak {
+func leakedCopies() []leak {
 	return []leak{
 		{name: "re-encoded", filters: "null", crf: 28},
 		{name: "half size", filters: half, crf: 32},
@@ -96,11 +96,11 @@ func BenchmarkCopies(b *testing.B) {
 	noError(b, watching.Wait())
 
 	// Each is an excerpt from the middle. One is made while the one before is traced.
-	made := make(chan leak, len(leaks()))
+	made := make(chan leak, len(leakedCopies()))
 	var making errgroup.Group
 	making.Go(func() error {
 		defer close(made)
-		for _, l := range leaks() {
+		for _, l := range leakedCopies() {
 			if err := s.copy(b.Context(), l); err != nil {
 				return err
 			}
