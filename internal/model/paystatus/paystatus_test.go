@@ -2,6 +2,7 @@ package paystatus_test
 
 import (
 	"encoding/json"
+	"math/big"
 	"reflect"
 	"testing"
 
@@ -11,7 +12,8 @@ import (
 
 func TestJSONKeepsLargeAmountsAndTellsEmptyFromUnknown(t *testing.T) {
 	for balance, want := range map[string]string{"20.000000000000000001": `"20000000000000000001"`, "0": `"0"`, "?": ""} {
-		var s paystatus.Status
+		none := paystatus.Wei{N: new(big.Int)}
+		s := paystatus.Status{Budget: paystatus.Budget{DailyLimit: none, Spent: none, ClaimsShare: none, ClaimsLeft: none}}
 		s.Balance.N, _ = evm.ParseCoins(balance)
 		raw, err := json.Marshal(s)
 		var fields map[string]json.RawMessage
