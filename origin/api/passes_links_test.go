@@ -42,6 +42,19 @@ func TestOrderKeepsItsLinkAndItsCancellation(t *testing.T) {
 	w.want(403, nil, "POST", "/v1/claims", first.claimWith(ada), "Sec-Fetch-Site", "same-site")
 }
 
+func TestCancellingSaysWhenNoOrderHasTheID(t *testing.T) {
+	w := open(t, cluster{})
+	w.link(`{"order_id":"1001"}`)
+
+	for id, isUnknown := range map[string]bool{"1001": false, "10O1": true} {
+		var got struct{ Detail string }
+		w.want(200, &got, "POST", crewLinks+":cancel", `{"order_id":"`+id+`"}`)
+		if strings.Contains(got.Detail, "no order with this id") != isUnknown {
+			t.Errorf("%s: %q", id, got.Detail)
+		}
+	}
+}
+
 func TestUnusedLinksEndWithTheirMaker(t *testing.T) {
 	w := open(t, cluster{})
 	id, key := w.key(`{"name":"shop","scopes":["videos:write"]}`)

@@ -73,6 +73,7 @@ func (s *Handlers) makeClaimLink(w http.ResponseWriter, r *http.Request, contrac
 		in.Email = address
 	}
 
+	in.ID = s.Cards.PassOrder(contract, in.ID)
 	made, err := s.Passes.Orders.Links(contract, account.CallerOf(r.Context()).Maker(), in.NewOrder)
 	if err != nil {
 		return err
@@ -104,7 +105,7 @@ type orderRequest struct {
 func (s *Handlers) cancelClaimLink(w http.ResponseWriter, r *http.Request, contract model.Address, in orderRequest) error {
 	ctx, cancel := context.WithTimeout(r.Context(), orderWait)
 	defer cancel()
-	o, err := s.Passes.Orders.Cancel(ctx, contract, in.ID)
+	o, err := s.Passes.Orders.Cancel(ctx, contract, s.Cards.PassOrder(contract, in.ID))
 	if err != nil {
 		return err
 	}
@@ -115,7 +116,7 @@ func (s *Handlers) cancelClaimLink(w http.ResponseWriter, r *http.Request, contr
 
 // replaceClaimLink answers POST /v1/passes/{contract}/claim_links:replace {order_id}.
 func (s *Handlers) replaceClaimLink(w http.ResponseWriter, r *http.Request, contract model.Address, in orderRequest) error {
-	o, err := s.Passes.Orders.Replace(contract, account.CallerOf(r.Context()).Maker(), in.ID)
+	o, err := s.Passes.Orders.Replace(contract, account.CallerOf(r.Context()).Maker(), s.Cards.PassOrder(contract, in.ID))
 	if err != nil {
 		return err
 	}

@@ -68,7 +68,7 @@ func (s *Handlers) mailClaimLink(w http.ResponseWriter, r *http.Request, contrac
 		}
 	}
 
-	o, err := s.mailLink(contract, in.ID, in.Mail, true)
+	o, err := s.mailLink(contract, s.Cards.PassOrder(contract, in.ID), in.Mail, true)
 	if err != nil {
 		return err
 	}

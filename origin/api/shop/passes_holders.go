@@ -97,6 +97,7 @@ func (s *Handlers) renewPass(w http.ResponseWriter, r *http.Request, contract mo
 		return fault.At(op, fault.Invalid, "/until", "want either lasts_seconds or until")
 	}
 
+	in.Order = s.Cards.PassOrder(contract, in.Order)
 	number, expires, err := s.renew(r.Context(), contract, in)
 	if err != nil {
 		return err

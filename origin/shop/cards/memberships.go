@@ -5,6 +5,7 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"go.uber.org/zap"
@@ -130,6 +131,25 @@ func (s *Service) lastMembership(passOrder string) (last order, found bool) {
 		}
 	}
 	return last, found
+}
+
+// PassOrder returns the id under which a collection has the pass of an order. That is the order's own, unless a member
+// has come back with it.
+func (s *Service) PassOrder(contract model.Address, id string) string {
+	o, _ := s.orderWith(strings.ToLower(strings.TrimSpace(id)))
+	_, hasOwn := s.cfg.Passes.Orders.With(contract, id)
+	if hasOwn || o.Contract != contract || o.State == Unpaid {
+		return id
+	}
+	return o.PassOrder
+}
+
+// successorOf returns the id of a later membership that has taken over an order's pass, or nothing.
+func (s *Service) successorOf(o order) string {
+	if last, found := s.lastMembership(o.PassOrder); found && last.PaidAt.After(o.PaidAt) {
+		return last.ID
+	}
+	return ""
 }
 
 // membershipOf returns nil for a single payment.

@@ -134,6 +134,9 @@ func (s *Service) view(o order) Order {
 	if o.Refunded > 0 {
 		out.Refunded = Money{o.Refunded, o.Amount.Currency}
 	}
+	if later := s.successorOf(o); later != "" {
+		out.Detail = cmp.Or(o.Detail, "the member has joined again, so the pass and later payments belong to order "+later)
+	}
 	return out
 }
 

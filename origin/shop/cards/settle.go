@@ -151,7 +151,7 @@ func (st *settlement) readReversal(ctx context.Context, last stripe.Charge, othe
 func (st *settlement) reverse(to State) error {
 	o := &st.order
 	o.State, o.Detail = to, ""
-	if last, found := st.lastMembership(o.PassOrder); found && last.PaidAt.After(o.PaidAt) {
+	if st.successorOf(*o) != "" {
 		return nil
 	}
 

@@ -61,6 +61,7 @@ type Order struct {
 	Contract  model.Address `json:"-"`
 	Withheld  bool          `json:"-"` // its link was replaced, and not sent by email
 	NoResale  bool          `json:"-"` // its pass stays on passkeys
+	HadLink   bool          `json:"-"` // otherwise only a cancellation has named it
 	Replaced  bool          `json:"-"` // its first link is not the present one
 	Passkey   Credential    `json:"-"` // zero unless the pass is on one
 	MoveNonce string        `json:"-"`
@@ -78,7 +79,7 @@ func (c *collection) view(o *order) Order {
 	out := Order{Status: status, State: phaseNames[status.Phase].order, Detail: status.Detail, Wallet: cmp.Or(status.MovingTo, status.Holder),
 		ID: o.ID, Name: o.Name, Email: o.email(), CreatedAt: o.CreatedAt, Maker: o.Maker,
 		Contract: c.Contract, Token: strconv.FormatInt(o.Number, 10), Lasts: o.Lasts, NoResale: c.paid[o.Number].NoResale,
-		Secret: c.secret(o), Withheld: o.Withheld, Replaced: o.Generation > 1}
+		Secret: c.secret(o), Withheld: o.Withheld, HadLink: o.Generation > 0, Replaced: o.Generation > 1}
 
 	if p := c.passes[o.Number]; p == nil {
 		out.PaidUntil = o.PaidUntil
@@ -137,7 +138,12 @@ func (s Orders) Cancel(ctx context.Context, contract model.Address, id string) (
 	if err != nil {
 		return Order{}, fault.Wrap("origin/shop/passes.Cancel", err)
 	}
-	return s.await(ctx, l), nil
+
+	o := s.await(ctx, l)
+	if !o.HadLink { // a refund has overtaken its payment, or the id is mistyped
+		o.Detail = cmp.Or(o.Detail, "no order with this id is known, so check it. If one arrives later, it gets no pass")
+	}
+	return o, nil
 }
 
 // StartCancel is Cancel without the wait.

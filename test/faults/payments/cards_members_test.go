@@ -111,6 +111,36 @@ func TestCardsNobodyPaysForAPassThatTheyHaveLost(t *testing.T) {
 	w.wantOwner(orders[loses["sold"].id()].pass(), newOwner)
 }
 
+func TestCardsAReturningMembersNewOrderNamesHerPass(t *testing.T) {
+	w := newCardWorld(t, time.Second)
+	sale := w.sell("--price", "9 EUR", "--every", "month")
+	first := w.bought(sale)
+	pass := w.awaitCardOrder(first, "fulfilled").pass()
+	w.must(w.stripe.SetEnding(first.URL, true))
+	w.skip(40 * day)
+	w.awaitMembership(first, model.MembershipEnded)
+
+	second, err := w.buy(sale, first.account)
+	w.must(err)
+	w.awaitCardOrder(second, "fulfilled")
+	expires := w.awaitPaidTime(second, pass)
+	if earlier := w.awaitCardOrder(first, "fulfilled"); !strings.Contains(earlier.Detail, second.id()) {
+		t.Errorf("the earlier order says %q", earlier.Detail)
+	}
+
+	for _, verb := range []string{"link", "replace"} {
+		if got := w.run("passes", verb, w.pass, second.id(), "--json"); !strings.Contains(got, pass.Token) {
+			t.Errorf("%s is not about pass %s: %s", verb, pass.Token, got)
+		}
+	}
+	w.run("passes", "renew", w.pass, "--order", second.id(), "--until", expires.Add(2*day).Format(time.RFC3339))
+	wait.Until(t, "the renewal", func() bool { return int64(w.expiryOf(pass)) > expires.Add(day).Unix() })
+
+	w.run("passes", "cancel", w.pass, second.id())
+	w.awaitMembership(second, model.MembershipEnded)
+	w.awaitPasses(first.address, 0)
+}
+
 func TestCardsAMemberWhoEndsThePassOnTheChainPaysNoMore(t *testing.T) {
 	w := newCardWorld(t, time.Second)
 	p := w.bought(w.sell("--price", "9 EUR", "--every", "month"))
