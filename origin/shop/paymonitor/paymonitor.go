@@ -16,6 +16,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/paystatus"
 	"github.com/streamgate/streamgate/internal/obs/health"
+	"github.com/streamgate/streamgate/origin/shop/due"
 )
 
 const (
@@ -54,14 +55,11 @@ func New(source Source, log *zap.Logger) *Monitor {
 
 // Run logs each warning when it begins, until ctx ends.
 func (m *Monitor) Run(ctx context.Context) error {
-	for tick := time.Tick(lookEvery); ; {
+	due.Repeat(ctx, due.Backoff{Max: lookEvery}, nil, func(context.Context) error {
 		m.look(time.Now())
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-tick:
-		}
-	}
+		return nil
+	})
+	return nil
 }
 
 func (m *Monitor) look(now time.Time) {
