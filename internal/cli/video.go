@@ -1,8 +1,6 @@
 package cli
 
 import (
-	"fmt"
-
 	"github.com/spf13/cobra"
 
 	"github.com/streamgate/streamgate/internal/cli/kit"
@@ -25,14 +23,14 @@ func videoCmd(d Deps, api *kit.API) *cobra.Command {
 				return api.CallAndPrint(cmd.Context(), "DELETE", client.Path("/v1/videos/%s", args[0]))
 			}},
 		videoSetCmd(d, api), videoChaptersCmd(d, api), videoPosterCmd(d, api), shop.VideoOfferCmd(api),
-		videoPreviewCmd(d, api), videoSitesCmd(d, api), videoUploadCmd(d, api), videoUploadLinkCmd(d, api),
+		videoPreviewCmd(api), videoSitesCmd(d, api), videoUploadCmd(d, api), videoUploadLinkCmd(d, api),
 		videoCancelUploadCmd(d, api), videoReplaceCmd(d, api), videoProgressCmd(d, api),
 		videoTrimCmd(d, api), videoClipCmd(d, api), videoTrailerCmd(d, api), videoDownloadCmd(d, api), videoTraceCmd(d, api),
-		videoExportCmd(d, api), videoImportCmd(d, api), videoRecipientCmd(d, api))
+		videoExportCmd(d, api), videoImportCmd(d, api), videoRecipientCmd(api))
 	return parent
 }
 
-func videoRecipientCmd(d Deps, api *kit.API) *cobra.Command {
+func videoRecipientCmd(api *kit.API) *cobra.Command {
 	return &cobra.Command{Use: "recipient", Short: "Print this origin's recipient, for 'video export --to' on other origins", Args: cobra.NoArgs,
 		Example: "  streamgate video recipient",
 		RunE: func(cmd *cobra.Command, _ []string) error {
@@ -41,11 +39,7 @@ func videoRecipientCmd(d Deps, api *kit.API) *cobra.Command {
 				if err := c.Call(cmd.Context(), "GET", "/v1/recipient", nil, &answer); err != nil {
 					return err
 				}
-				if api.JSON {
-					return kit.PrintJSON(d.Out, answer)
-				}
-				fmt.Fprintln(d.Out, answer["recipient"])
-				return nil
+				return api.Print(answer, answer["recipient"])
 			})
 		}}
 }

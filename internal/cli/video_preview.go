@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
@@ -11,7 +10,7 @@ import (
 	"github.com/streamgate/streamgate/internal/client"
 )
 
-func videoPreviewCmd(d Deps, api *kit.API) *cobra.Command {
+func videoPreviewCmd(api *kit.API) *cobra.Command {
 	as := "holder"
 	cmd := &cobra.Command{
 		Use: "preview VIDEO", Short: "Print a link that shows the video as viewers will see it", Args: cobra.ExactArgs(1),
@@ -34,11 +33,7 @@ somebody who sells the pass (sold): the picture stops after ten seconds.`,
 				if err := c.Call(cmd.Context(), "POST", client.Path("/v1/videos/%s/previews", args[0]), map[string]string{"as": as}, &p); err != nil {
 					return err
 				}
-				if api.JSON {
-					return kit.PrintJSON(d.Out, p)
-				}
-				_, err := fmt.Fprintln(d.Out, p.URL)
-				return err
+				return api.Print(p, p.URL)
 			})
 		}}
 	cmd.Flags().StringVar(&as, "as", as, "`WHOM` to imitate: holder, stranger or sold")

@@ -126,11 +126,7 @@ func printNewVideo(ctx context.Context, d Deps, api *kit.API, c *client.Client, 
 			return err
 		}
 	}
-	if api.JSON {
-		return kit.PrintJSON(d.Out, map[string]string{"video": string(id)})
-	}
-	fmt.Fprintln(d.Out, id)
-	return nil
+	return api.Print(map[string]string{"video": string(id)}, id)
 }
 
 // send makes a video of a file, or continues its upload.
