@@ -126,6 +126,10 @@ func (c *chain) DeployMinter(context.Context, model.Address, model.PaymentLog) e
 func (c *chain) GrantMinter(context.Context, model.Address, model.PaymentLog) error { return nil }
 
 func (c *chain) Mintable(_ context.Context, b model.PassBatch) ([]bool, error) {
+	// Which of two batches ends first decides how large the next is. So each ends at an instant of its own.
+	turn := time.Duration(b.Passes[0].Owner[1])
+	time.Sleep(time.Until(time.Now().Truncate(time.Microsecond).Add(time.Microsecond + turn)))
+
 	return slices.Repeat([]bool{true}, len(b.Passes)), nil
 }
 
