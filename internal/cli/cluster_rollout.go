@@ -114,7 +114,9 @@ func rolloutStatus(ctx context.Context, d Deps, api *kit.API, c *client.Client, 
 	if err != nil {
 		return err
 	}
-	if status.Releases = all.Entries; api.JSON {
+
+	status.Releases = all.Entries
+	if api.JSON {
 		return kit.PrintJSON(d.Out, status)
 	}
 	return printReleases(d.Out, status.rollout, all.Entries)

@@ -72,7 +72,9 @@ func (s *Server) startPreview(w http.ResponseWriter, r *http.Request) error {
 		return fault.At(op, fault.Conflict, "/as", "everybody may watch this video, so nobody is refused or cut off")
 	}
 	client, _ := netip.ParseAddrPort(r.RemoteAddr) // without it, any edge will do
-	p, err := s.Previews.StartPreview(r.Context(), account.CallerOf(r.Context()), model.PreviewGrant{Video: id, Member: account.CallerOf(r.Context()).Actor(), As: in.As, Browser: receipt.BrowserOf(r.Header)}, studioOf(r), client.Addr())
+	caller := account.CallerOf(r.Context())
+	grant := model.PreviewGrant{Video: id, Member: caller.Actor(), As: in.As, Browser: receipt.BrowserOf(r.Header)}
+	p, err := s.Previews.StartPreview(r.Context(), caller, grant, studioOf(r), client.Addr())
 	if err == nil {
 		err = s.confirm(r.Context(), account.VideosWrite)
 	}

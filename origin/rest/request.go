@@ -153,7 +153,8 @@ func RefuseForeignPage(r *http.Request) error {
 	if writes.Check(r) == nil && (site == "" || site == "same-origin" || site == "none") {
 		return nil
 	}
-	return fault.New("origin/rest.RefuseForeignPage", fault.Forbidden, "a page of another site made this request: the studio's cookie only works for pages of %s", r.Host)
+	return fault.New("origin/rest.RefuseForeignPage", fault.Forbidden,
+		"a page of another site made this request: the studio's cookie only works for pages of %s", r.Host)
 }
 
 type detailKey struct{}

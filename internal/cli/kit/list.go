@@ -20,7 +20,7 @@ func LimitFlag(cmd *cobra.Command, limit *int) {
 
 // CheckLimit refuses a --limit below 1.
 func CheckLimit(cmd *cobra.Command, limit int) error {
-	if limit < 0 || limit == 0 && cmd.Flags().Changed("limit") {
+	if limit < 0 || (limit == 0 && cmd.Flags().Changed("limit")) {
 		return Usagef("--limit %d: want at least 1", limit)
 	}
 	return nil

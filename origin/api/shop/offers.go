@@ -140,9 +140,11 @@ func (s *Handlers) checkSales(ctx context.Context, refs []model.SaleRef) (out []
 		n := slices.IndexFunc(sales, func(s model.Sale) bool { return s.SaleRef == ref })
 		switch {
 		case n < 0:
-			return nil, fault.At("origin/api/shop.checkSales", fault.Invalid, at, "there is no sale at %s on chain %d: make one with 'streamgate contract sell'", evm.Checksum(ref.Contract), ref.Chain)
+			return nil, fault.At("origin/api/shop.checkSales", fault.Invalid, at,
+				"there is no sale at %s on chain %d: make one with 'streamgate contract sell'", evm.Checksum(ref.Contract), ref.Chain)
 		case !sales[n].CanMint:
-			out = append(out, rest.Warning{Field: at, Detail: "the sale may not mint passes yet: streamgate contract grant-role " + evm.Checksum(sales[n].Pass) + " minter " + evm.Checksum(ref.Contract)})
+			out = append(out, rest.Warning{Field: at,
+				Detail: "the sale may not mint passes yet: streamgate contract grant-role " + evm.Checksum(sales[n].Pass) + " minter " + evm.Checksum(ref.Contract)})
 		case !sales[n].Open:
 			out = append(out, rest.Warning{Field: at, Detail: "the sale is over or sold out"})
 		}

@@ -80,6 +80,7 @@ func (s *Handlers) createPasses(w http.ResponseWriter, r *http.Request) error {
 	if err := s.whoPays(); err != nil {
 		return err
 	}
+
 	var in struct {
 		Name     string        `json:"name"`
 		Symbol   string        `json:"symbol"`
@@ -92,11 +93,13 @@ func (s *Handlers) createPasses(w http.ResponseWriter, r *http.Request) error {
 	if err := rest.ReadJSON(w, r, &in); err != nil {
 		return err
 	}
+
 	byMail, err := s.recoveryByMail(cmp.Or(in.Recovery, "off"))
 	profile, bad := in.profile()
 	if err = cmp.Or(err, bad); err != nil {
 		return err
 	}
+
 	c, err := s.Passes.Collections.Create(passes.NewCollection{Name: in.Name, Symbol: in.Symbol, Supply: in.Supply, Chain: in.Chain,
 		Lasts: in.Lasts, Profile: profile, By: account.CallerOf(r.Context()).Actor(), Key: r.Header.Get("Idempotency-Key")})
 	if err == nil && byMail {

@@ -1,7 +1,6 @@
 package shop
 
 import (
-	"cmp"
 	"context"
 	"net/http"
 	"slices"
@@ -46,7 +45,10 @@ func (s *Handlers) passHolders(w http.ResponseWriter, r *http.Request, ref model
 	if err == nil && s.isOwn(ref) {
 		err = s.Passes.Holders.Refresh(r.Context(), ref.Contract, page)
 	}
-	if err = cmp.Or(err, s.addNames(page)); err != nil {
+	if err != nil {
+		return err
+	}
+	if err := s.addNames(page); err != nil {
 		return err
 	}
 	return rest.SendListWith(w, "holders", page, next, map[string]any{"total": len(all), "complete": complete})

@@ -55,6 +55,7 @@ func (s Collections) Create(n NewCollection) (Collection, error) {
 	if err != nil {
 		return Collection{}, err
 	}
+
 	if n.Chain == 0 {
 		n.Chain = s.cfg.Chains[0]
 	}
@@ -62,6 +63,7 @@ func (s Collections) Create(n NewCollection) (Collection, error) {
 	if payer == nil {
 		return Collection{}, fault.At(op, fault.Invalid, "/chain", "passes are not sponsored on chain %d, only on %v", n.Chain, s.cfg.Chains)
 	}
+
 	c := s.cfg.newCollection(Collection{Chain: n.Chain, Name: n.Name, Symbol: n.Symbol, Supply: n.Supply, Lasts: n.Lasts,
 		State: Waiting, CreatedAt: time.Now().UTC().Truncate(time.Second), CreatedBy: n.By})
 	if c.Symbol == "" {
@@ -75,6 +77,7 @@ func (s Collections) Create(n NewCollection) (Collection, error) {
 		return Collection{}, err
 	}
 	c.Contract = payer.AddressOf(c.Salt, c.code())
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, earlier := range s.collections {
@@ -86,6 +89,7 @@ func (s Collections) Create(n NewCollection) (Collection, error) {
 	if len(s.collections) >= maxCollections {
 		return Collection{}, fault.New(op, fault.TooMany, "the limit of %d collections is reached", maxCollections)
 	}
+
 	var records []record
 	if c.Lasts > 0 {
 		records = append(records, &validity{c.Lasts})
@@ -99,6 +103,7 @@ func (s Collections) Create(n NewCollection) (Collection, error) {
 	if err := saveCollection(s.cfg.Store, c.Collection); err != nil {
 		return Collection{}, fault.Wrap(op, err)
 	}
+
 	s.collections[c.Contract] = c
 	s.index(c)
 	s.notify()
@@ -236,6 +241,7 @@ func (c *collection) left() int {
 			used--
 		}
 	}
+
 	used += c.openLinks() + len(c.holds)
 	for _, sale := range c.sales {
 		if sale.Adopted {
@@ -244,6 +250,7 @@ func (c *collection) left() int {
 			used += sale.reserves()
 		}
 	}
+
 	if c.Supply > 0 { // the numbers that gifts found taken are usually those of an adopted sale
 		used += max(strangers, adopted)
 	}

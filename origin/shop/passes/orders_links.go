@@ -79,7 +79,9 @@ func (s Orders) Links(contract model.Address, by account.Maker, wanted ...NewOrd
 		changed := c.setTerms(&o, n, known)
 		wasRevoked := o.Ended && c.passes[o.Number] == nil
 		if !known || wasRevoked {
-			o.Maker, o.Ended, o.Generation = by, false, o.Generation+1
+			o.Maker = by
+			o.Ended = false
+			o.Generation++
 			changed = true
 			opened++
 		}
@@ -185,7 +187,9 @@ func (s Orders) Replace(contract model.Address, by account.Maker, id string) (Or
 	case !known:
 		err = fault.At(op, fault.NotFound, "/order_id", "no such order")
 	case state == OrderClaimed || state == OrderOpen:
-		o.Maker, o.Replacing, o.Generation = by, c.passes[o.Number] != nil, o.Generation+1
+		o.Maker = by
+		o.Replacing = c.passes[o.Number] != nil
+		o.Generation++
 		o.Withheld = true
 		err = s.commit(c, &o)
 	default:

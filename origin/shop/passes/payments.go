@@ -87,6 +87,7 @@ func (c *collection) eachWait(fn func(w paystatus.Wait, hasBuyer bool)) {
 			fn(paystatus.Wait{Since: one.CreatedAt, Step: "sell", Detail: one.Detail}, false)
 		}
 	}
+
 	for _, p := range c.passes {
 		mintingDetail := ""
 		if p.State.open() {
@@ -99,6 +100,7 @@ func (c *collection) eachWait(fn func(w paystatus.Wait, hasBuyer bool)) {
 		default:
 			fn(paystatus.Wait{Since: p.AskedAt, Step: "gift", Detail: p.Detail}, false)
 		}
+
 		for _, ch := range p.Changes {
 			if ch.State.open() {
 				fn(paystatus.Wait{Since: ch.AskedAt, Step: ch.Kind, Detail: cmp.Or(ch.Detail, mintingDetail)}, !p.free)
@@ -146,6 +148,7 @@ func (s Payments) Roles(chain model.ChainID) (out paystatus.Roles) {
 	if !s.cfg.Admin.IsZero() {
 		out.Admin = evm.Checksum(s.cfg.Admin)
 	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, c := range s.collections {
@@ -156,6 +159,7 @@ func (s Payments) Roles(chain model.ChainID) (out paystatus.Roles) {
 			out.Unread++
 			continue
 		}
+
 		out.Read++
 		if len(c.roles.KeyLacks) > 0 {
 			out.Key.Add(evm.Checksum(c.Contract), strings.Join(c.roles.KeyLacks, ", "))
