@@ -262,20 +262,38 @@ func TestWithinItsPatienceAllSoundIsKeptAndInSync(t *testing.T) {
 				s.holes = slices.DeleteFunc(s.holes, func(h [2]time.Duration) bool { return h[0] < 3*time.Second })
 			}
 		}
-		frames := drawShow(t, picture, sound)
-		o := run(frames, false)
-		o.checkPieces(t)
-		shown, heard := o.shifts()
-		for _, f := range frames {
-			shift, isKept := shown[f.At]
-			if f.Sound {
-				shift, isKept = heard[f.At]
-			}
-			if (!isKept && (f.Sound || f.Key)) || shift.Abs() > maxDrift+time.Millisecond {
-				t.Fatalf("the frame at %v (sound: %v): kept: %v, moved by %v", f.At, f.Sound, isKept, shift)
-			}
-		}
+		checkKeptAndInSync(t, drawShow(t, picture, sound))
 	})
+}
+
+func checkKeptAndInSync(t rapid.TB, frames []sent) {
+	o := run(frames, false)
+	o.checkPieces(t)
+
+	shown, heard := o.shifts()
+	for _, f := range frames {
+		shift, isKept := shown[f.At]
+		if f.Sound {
+			shift, isKept = heard[f.At]
+		}
+
+		isNeeded := f.Sound || f.Key
+		isLost := isNeeded && !isKept
+		if isLost || shift.Abs() > maxDrift+time.Millisecond {
+			t.Fatalf("the frame at %v (sound: %v): kept: %v, moved by %v", f.At, f.Sound, isKept, shift)
+		}
+	}
+}
+
+func TestATrackThatResumesWhileTheOtherFallsBehindStaysInSync(t *testing.T) {
+	const from = 6 * time.Second
+	for _, pause := range []time.Duration{1500 * time.Millisecond, 15 * time.Second} {
+		for _, step := range []time.Duration{40 * time.Millisecond, 900 * time.Millisecond} {
+			paused := script{holes: [][2]time.Duration{{from, from + pause}}}
+			checkKeptAndInSync(t, perform(paused, script{lag: Patience - jitter, lagFrom: from}, step, 25, false))
+			checkKeptAndInSync(t, perform(script{lag: Patience / 2, lagFrom: from}, paused, step, 25, false))
+		}
+	}
 }
 
 func TestATrackBeyondTheLongestLagIsMovedAndReported(t *testing.T) {

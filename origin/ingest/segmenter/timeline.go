@@ -54,6 +54,9 @@ func (t *Timeline) Place(f encoder.Frame, waited time.Duration) time.Duration {
 	}
 	earliest := max(own.last-jitter, other.last-MaxLag)
 	latest := max(expected-own.step, other.last) + maxStep
+	if other.begun { // it may have fallen behind while this track paused
+		latest = max(latest, other.last+Patience-time.Millisecond)
+	}
 	if !own.begun {
 		earliest, latest = other.last-MaxLag, other.last+MaxLag
 	}
