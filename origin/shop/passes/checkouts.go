@@ -87,7 +87,7 @@ func (s Checkouts) checkMintable(c *collection) error {
 		return fault.New(op, fault.Unavailable, "the pass is not on the chain yet")
 	case slices.Contains(c.roles.KeyLacks, "minter"):
 		return fault.New(op, fault.Unavailable, "the operator's key may not mint this pass")
-	case c.hasFailedToMint(): // the roles are read only once an hour
+	case c.tally.notMinted > 0: // the roles are read only once an hour
 		return fault.New(op, fault.Unavailable, "the pass of a paid order could not be minted: try that again, or refund it")
 	case funds.Balance == nil || time.Since(funds.ReadAt) > maxFundsAge:
 		return fault.New(op, fault.Unavailable, "the chain cannot be read")
@@ -97,16 +97,6 @@ func (s Checkouts) checkMintable(c *collection) error {
 		return fault.New(op, fault.Unavailable, "the operator's daily budget does not cover another pass")
 	}
 	return nil
-}
-
-// hasFailedToMint reports whether the contract has refused the pass of a paid order, which still wants it.
-func (c *collection) hasFailedToMint() bool {
-	for number := range c.paid {
-		if o := c.reserved[number]; o != nil && c.statusOf(o).Phase == PhaseNotMinted {
-			return true
-		}
-	}
-	return false
 }
 
 // Hold keeps a pass and the money for its minting for an order, until Release or Fulfil. It fails like ForSale. An order

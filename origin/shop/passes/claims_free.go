@@ -176,16 +176,10 @@ func (s Claims) orderFree(f FreeClaim, seen model.Sale) (secret string, err erro
 // freeOrders returns how many orders of a sale it has yet to count, and how many a wallet has made. The contract sees
 // no passkey's account, so it cannot keep that limit.
 func (c *collection) freeOrders(sale model.Address, w model.Wallet) (uncounted, ofWallet uint32) {
-	for _, p := range c.passes {
-		if !p.free || p.order.Sale != sale {
-			continue
-		}
-		if p.State.open() && !p.Counted {
+	for _, p := range c.tally.unfinished {
+		if p.free && p.order.Sale == sale && p.State.open() && !p.Counted {
 			uncounted++
 		}
-		if p.Wallet == w && p.State != Failed {
-			ofWallet++
-		}
 	}
-	return uncounted, ofWallet
+	return uncounted, uint32(c.tally.freeClaims[freeClaimant{sale, w}])
 }

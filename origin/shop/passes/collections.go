@@ -204,45 +204,20 @@ func (s Collections) Made(contract model.TokenRef) bool {
 
 func (c *collection) summary() Collection {
 	out := c.Collection
+	out.Given = c.tally.given
 	out.Left = c.left()
 	out.HasSales = len(c.sales) > 0
 	if c.profile != nil {
 		status := c.profile.ProfileStatus
 		out.Profile = &status
 	}
-	for _, p := range c.passes {
-		switch {
-		case p.Foreign || p.Wallet.IsZero() || p.TakenBack || p.Replaced:
-		case p.State == Done:
-			out.Given.Done++
-		case p.State == Failed:
-			out.Given.Failed++
-		default:
-			out.Given.Waiting++
-		}
-	}
 	return out
 }
 
 // left returns how many passes are neither held nor promised to a gift, a link or a sale.
 func (c *collection) left() int {
-	used, strangers, adopted := 0, 0, 0
-	for _, p := range c.passes {
-		switch {
-		case p.free && !p.Counted:
-			continue
-		case p.free: // its sale has reserved it
-		case p.taken:
-			strangers++
-		case !p.Foreign:
-			used++
-		}
-		if p.TakenBack {
-			used--
-		}
-	}
-
-	used += c.openLinks() + len(c.holds)
+	used := c.tally.used + c.tally.openLinks + len(c.holds)
+	adopted := 0
 	for _, sale := range c.sales {
 		if sale.Adopted {
 			adopted += sale.reserves()
@@ -252,7 +227,7 @@ func (c *collection) left() int {
 	}
 
 	if c.Supply > 0 { // the numbers that gifts found taken are usually those of an adopted sale
-		used += max(strangers, adopted)
+		used += max(c.tally.strangers, adopted)
 	}
 	return max(0, cmp.Or(int(c.Supply), maxGiven)-max(0, used))
 }

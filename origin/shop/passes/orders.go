@@ -231,8 +231,8 @@ func (s Orders) In(contract model.Address, w model.Wallet) (out []Order) {
 	defer s.mu.Unlock()
 
 	c := s.orEmpty(contract)
-	for _, p := range c.passes {
-		if p.order != nil && cmp.Or(p.moving(), p.owner()) == w && !c.isCancelled(p.order) {
+	for _, p := range c.passesIn(w) {
+		if p.order != nil && !c.isCancelled(p.order) {
 			out = append(out, c.view(p.order))
 		}
 	}

@@ -88,6 +88,7 @@ func New(cfg Config) (*Service, error) {
 	}
 	for _, c := range all {
 		c.reopenOlderFailures()
+		c.tallyAll()
 		s.index(c)
 	}
 

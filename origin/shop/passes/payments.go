@@ -40,7 +40,7 @@ func (s Payments) onChain(chain model.ChainID) paystatus.Status {
 			continue
 		}
 
-		out.OpenLinks += c.openLinks()
+		out.OpenLinks += c.tally.openLinks
 		contract := evm.Checksum(c.Contract)
 		c.eachWait(func(w paystatus.Wait, hasBuyer bool) {
 			w.Since = cmp.Or(w.Since, s.startedAt)
@@ -67,15 +67,6 @@ func older(a, b paystatus.Wait) paystatus.Wait {
 	return a
 }
 
-func (c *collection) openLinks() (n int) {
-	for _, o := range c.orders {
-		if !o.Ended && c.passes[o.Number] == nil {
-			n++
-		}
-	}
-	return n
-}
-
 // eachWait reports the unfinished steps of a collection. Since is zero if it is not known. A free pass has no buyer, or
 // strangers could raise an urgent alert.
 func (c *collection) eachWait(fn func(w paystatus.Wait, hasBuyer bool)) {
@@ -88,7 +79,7 @@ func (c *collection) eachWait(fn func(w paystatus.Wait, hasBuyer bool)) {
 		}
 	}
 
-	for _, p := range c.passes {
+	for _, p := range c.tally.unfinished {
 		mintingDetail := ""
 		if p.State.open() {
 			mintingDetail = p.Detail

@@ -55,6 +55,7 @@ type collection struct {
 	busy     map[int64]bool // passes that a worker has
 	reorgs   int            // how often one of its steps was reopened
 	saleNews int            // how often a sale was ended, or seen deployed
+	tally    tally
 	batches  batching
 	roles    roleState
 	profile  *profile // nil for the contract of releases up to 0.4
@@ -66,7 +67,7 @@ type collection struct {
 func (cfg Config) newCollection(c Collection) *collection {
 	return &collection{Collection: c, key: cfg.Key, payer: cfg.Payers[c.Chain], passes: map[int64]*pass{}, orders: map[model.Hash]*order{},
 		reserved: map[int64]*order{}, sales: map[model.Address]*sale{}, busy: map[int64]bool{}, pastTurn: semaphore.NewWeighted(1),
-		paid: map[int64]paidTerms{}, holds: map[string]bool{}}
+		paid: map[int64]paidTerms{}, holds: map[string]bool{}, tally: newTally()}
 }
 
 // index makes a collection known to the readers that take no lock.

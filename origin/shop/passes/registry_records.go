@@ -80,7 +80,7 @@ func (s *registry) commitAll(all map[*collection][]record) error {
 
 	for c, records := range all {
 		for _, r := range records {
-			s.keep(c, r)
+			s.keepAndTally(c, r)
 			s.announce(c, r)
 		}
 	}
@@ -96,6 +96,18 @@ func (s *registry) announce(c *collection, r record) {
 	}
 	if o != nil {
 		s.onChange(Change{OrderRef: OrderRef{c.Contract, o.Number}, ID: o.ID, IsCancelled: c.isCancelled(o)})
+	}
+}
+
+// keepAndTally is keep for a collection that has been loaded.
+func (s *registry) keepAndTally(c *collection, r record) {
+	switch r := r.(type) {
+	case *order:
+		c.retally(r.Number, func() { s.keep(c, r) })
+	case *pass:
+		c.retally(r.Number, func() { s.keep(c, r) })
+	default:
+		s.keep(c, r)
 	}
 }
 
@@ -158,7 +170,7 @@ func (s *registry) addGifts(c *collection, all []*pass) error {
 		return err
 	}
 	for _, p := range numbered {
-		s.keep(c, p)
+		s.keepAndTally(c, p)
 		c.numbered = max(c.numbered, p.Number)
 	}
 	return nil

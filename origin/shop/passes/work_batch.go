@@ -45,7 +45,7 @@ func (c *collection) wantsBatches() bool {
 		return false
 	}
 	waiting := 0
-	for _, p := range c.passes {
+	for _, p := range c.tally.unfinished {
 		if p.fitsBatch() {
 			waiting++
 		}

@@ -158,7 +158,7 @@ func (s worker) noteWaiting(chain model.ChainID, l lane, askedAt []time.Time) {
 		links := len(askedAt)
 		for _, c := range s.collections {
 			if c.Chain == chain {
-				links += c.openLinks() + len(c.holds)
+				links += c.tally.openLinks + len(c.holds)
 			}
 		}
 		s.promiseToLinks(chain, links)
@@ -189,7 +189,7 @@ func (s worker) tasksOfPasses(c *collection, waiting []*pass) (out []task) {
 
 // waiting lists the passes in a lane that no worker has, in the order in which they were asked for.
 func (c *collection) waiting(l lane) (out []*pass) {
-	for _, p := range c.passes {
+	for _, p := range c.tally.unfinished {
 		if p.lane() == l && !c.busy[p.Number] {
 			out = append(out, p)
 		}

@@ -227,7 +227,7 @@ func (w work) giveAnother(number int64) (bool, error) {
 		return false, errOutdated
 	}
 	was := w.c.passes[number]
-	was.taken = true
+	w.c.retally(number, func() { was.taken = true })
 	if was.Replaced || was.leaving() || w.c.room("", 1) != nil || !compat.Enabled(compat.Passes) {
 		return was.Replaced, nil
 	}
