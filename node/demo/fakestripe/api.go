@@ -27,6 +27,8 @@ func missing(what string) error {
 	return &apiError{http.StatusNotFound, "resource_missing", "No such " + what}
 }
 
+func invalid(code, message string) error { return &apiError{http.StatusBadRequest, code, message} }
+
 type reply struct {
 	status int
 	body   []byte
@@ -35,29 +37,40 @@ type reply struct {
 // call answers a request to the API while Server.mu is held.
 type call func(id string, form url.Values) (object, error)
 
-func (s *Server) addAPI(mux *http.ServeMux) {
+func (s *Server) calls() map[string]call {
 	empty := func(string, url.Values) (object, error) { return listOf(), nil } // only asked to check a permission
-	for pattern, answer := range map[string]call{
+	return map[string]call{
 		"GET /v1/account":                        s.getAccount,
 		"POST /v1/checkout/sessions":             s.createSession,
 		"GET /v1/checkout/sessions":              s.listSessions,
 		"GET /v1/checkout/sessions/{id}":         s.getSession,
 		"POST /v1/checkout/sessions/{id}/expire": s.expireSession,
+		"GET /v1/payment_intents":                empty,
 		"GET /v1/payment_intents/{id}":           s.getPayment,
+		"GET /v1/charges":                        empty,
 		"POST /v1/refunds":                       s.createRefund,
 		"GET /v1/disputes":                       s.listDisputes,
-		"GET /v1/invoices":                       s.listInvoices,
-		"GET /v1/invoice_payments":               s.listInvoicePayments,
-		"DELETE /v1/subscriptions/{id}":          s.cancelSubscription,
-		"GET /v1/events":                         s.listEvents,
-		"GET /v1/webhook_endpoints":              s.listEndpoints,
-		"POST /v1/webhook_endpoints":             s.createEndpoint,
-		"DELETE /v1/webhook_endpoints/{id}":      s.deleteEndpoint,
-		"POST /v1/billing_portal/configurations": s.createPortal,
-		"GET /v1/payment_intents":                empty,
-		"GET /v1/charges":                        empty,
-		"GET /v1/subscriptions":                  empty,
-	} {
+
+		"GET /v1/invoices":                             s.listInvoices,
+		"GET /v1/invoices/{id}/lines":                  s.listLines,
+		"GET /v1/invoice_payments":                     s.listInvoicePayments,
+		"GET /v1/subscriptions":                        empty,
+		"POST /v1/subscriptions/{id}":                  s.updateSubscription,
+		"DELETE /v1/subscriptions/{id}":                s.cancelSubscription,
+		"POST /v1/subscription_schedules/{id}/release": s.releaseSchedule,
+		"POST /v1/billing_portal/configurations":       s.createPortal,
+		"POST /v1/billing_portal/configurations/{id}":  s.updatePortal,
+
+		"GET /v1/events":                    s.listEvents,
+		"GET /v1/webhook_endpoints":         s.listEndpoints,
+		"POST /v1/webhook_endpoints":        s.createEndpoint,
+		"POST /v1/webhook_endpoints/{id}":   s.updateEndpoint,
+		"DELETE /v1/webhook_endpoints/{id}": s.deleteEndpoint,
+	}
+}
+
+func (s *Server) addAPI(mux *http.ServeMux) {
+	for pattern, answer := range s.calls() {
 		mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) {
 			out := s.serve(answer, r)
 			w.Header().Set("Date", s.Now().Format(http.TimeFormat))
@@ -75,14 +88,19 @@ func (s *Server) serve(answer call, r *http.Request) (out reply) {
 		return replyOf(nil, &apiError{http.StatusUnauthorized, "", "This is a stand-in for Stripe, and does not know the key " + key})
 	}
 	if err := r.ParseForm(); err != nil {
-		return replyOf(nil, &apiError{http.StatusBadRequest, "", err.Error()})
+		return replyOf(nil, invalid("", err.Error()))
 	}
+	if err := s.admit(r); err != nil {
+		return replyOf(nil, err)
+	}
+
 	if r.Method == http.MethodGet {
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		s.catchUp()
 		return replyOf(answer(r.PathValue("id"), r.Form))
 	}
+
 	repeatable := r.Header.Get("Idempotency-Key")
 	err := s.change(func() error {
 		if out = s.replies[repeatable]; out.status != 0 {
@@ -148,6 +166,10 @@ func (s *Server) getAccount(string, url.Values) (object, error) {
 var metadataField = regexp.MustCompile(`^(?:(metadata)|(?:payment_intent|subscription)_data\[metadata\])\[(.+)\]$`)
 
 func (s *Server) createSession(_ string, form url.Values) (object, error) {
+	if err := s.Settings.checkSession(form); err != nil {
+		return nil, err
+	}
+
 	const price = "line_items[0][price_data]"
 	amount, _ := strconv.ParseInt(form.Get(price+"[unit_amount]"), 10, 64)
 	expires, _ := strconv.ParseInt(form.Get("expires_at"), 10, 64)
@@ -159,20 +181,23 @@ func (s *Server) createSession(_ string, form url.Values) (object, error) {
 		switch parts := metadataField.FindStringSubmatch(field); {
 		case parts == nil:
 		case len(parts[2]) > 40 || len(form.Get(field)) > 500:
-			return nil, &apiError{http.StatusBadRequest, "", "Metadata keys can have up to 40 characters, and values up to 500."}
+			return nil, invalid("", "Metadata keys can have up to 40 characters, and values up to 500.")
 		case parts[1] != "":
 			one.Metadata[parts[2]] = form.Get(field)
 		default:
 			one.Labels[parts[2]] = form.Get(field)
 		}
 	}
+
 	switch lasts := one.ExpiresAt.Sub(one.Created); {
 	case len(s.Sessions) >= maxSessions:
 		return nil, &apiError{http.StatusTooManyRequests, "", "The stand-in is full."}
 	case amount < 50:
-		return nil, &apiError{http.StatusBadRequest, "amount_too_small", "The total must be at least 50 of the currency's smallest unit."}
+		return nil, invalid("amount_too_small", "The total must be at least 50 of the currency's smallest unit.")
+	case amount > maxAmount(one.Currency):
+		return nil, invalid("amount_too_large", "The total is above the limit for this currency.")
 	case lasts < 30*time.Minute || lasts > 24*time.Hour:
-		return nil, &apiError{http.StatusBadRequest, "", "expires_at must be between 30 minutes and 24 hours from now."}
+		return nil, invalid("", "expires_at must be between 30 minutes and 24 hours from now.")
 	}
 	s.Sessions = append(s.Sessions, one)
 	return s.sessionObject(one, nil), nil
@@ -200,91 +225,35 @@ func (s *Server) expireSession(id string, _ url.Values) (object, error) {
 		return nil, missing("checkout.session")
 	}
 	if one.Status != "open" {
-		return nil, &apiError{http.StatusBadRequest, "", "Only open sessions can be expired."}
+		return nil, invalid("", "Only open sessions can be expired.")
 	}
 	one.Status = "expired"
 	return s.sessionObject(one, nil), nil
 }
 
 func (s *Server) getPayment(id string, form url.Values) (object, error) {
-	if p := s.paymentWith(id); p != nil {
-		return paymentObject(p, form["expand[]"]), nil
+	if out := s.intentObject(id, form["expand[]"]); out != nil {
+		return out, nil
 	}
 	return nil, missing("payment_intent")
 }
 
 func (s *Server) createRefund(_ string, form url.Values) (object, error) {
-	return object{"id": newID("re"), "object": "refund", "status": "succeeded"}, s.refund(s.paymentWith(form.Get("payment_intent")), 0)
+	p := s.paymentWith(form.Get("payment_intent"))
+	if p == nil { // only an id in the path gets a 404
+		return nil, invalid("resource_missing", "No such payment_intent")
+	}
+	if err := s.refund(p, 0); err != nil {
+		return nil, err
+	}
+	return refundObject(p, p.Refunds[len(p.Refunds)-1]), nil
 }
 
 func (s *Server) listDisputes(_ string, form url.Values) (object, error) {
-	return page(s.Payments, form, func(p *payment) object {
+	return page(s.Payments, form, func(p *Payment) object {
 		if p.Dispute == "" || !matches(form, "payment_intent", p.ID) {
 			return nil
 		}
 		return disputeObject(p)
 	})
-}
-
-func (s *Server) listInvoices(_ string, form url.Values) (object, error) {
-	return page(s.Invoices, form, func(in *invoice) object {
-		if !matches(form, "subscription", in.Subscription) || !matches(form, "status", in.Status) {
-			return nil
-		}
-		return s.invoiceObject(in, expansions(form["expand[]"]).below("data"))
-	})
-}
-
-func (s *Server) listInvoicePayments(_ string, form url.Values) (object, error) {
-	return page(s.Invoices, form, func(in *invoice) object {
-		if in.Payment == "" || !matches(form, "payment[payment_intent]", in.Payment) {
-			return nil
-		}
-		return s.invoicePaymentObject(in, expansions(form["expand[]"]).below("data"))
-	})
-}
-
-func (s *Server) cancelSubscription(id string, _ url.Values) (object, error) {
-	sub := s.subscriptionWith(id)
-	if sub == nil || sub.Status == "canceled" {
-		return nil, missing("subscription")
-	}
-	s.cancel(sub)
-	return s.subscriptionObject(sub), nil
-}
-
-func (s *Server) listEvents(_ string, form url.Values) (object, error) {
-	since, _ := strconv.ParseInt(form.Get("created[gte]"), 10, 64)
-	return page(s.Events, form, func(e Event) (out object) {
-		if e.Created.Unix() < since || (form.Has("types[]") && !slices.Contains(form["types[]"], e.Type)) {
-			return nil
-		}
-		_ = json.Unmarshal(e.Body, &out) // emit wrote it
-		out["created"] = e.Created.Unix()
-		return out
-	})
-}
-
-func (s *Server) listEndpoints(_ string, form url.Values) (object, error) {
-	return page(s.Endpoints, form, func(e *endpoint) object { return object{"id": e.ID, "object": "webhook_endpoint", "url": e.URL} })
-}
-
-// createEndpoint differs from Stripe, which takes only public addresses.
-func (s *Server) createEndpoint(_ string, form url.Values) (object, error) {
-	to, err := url.Parse(form.Get("url"))
-	if err != nil || !(isLoopback(to.Hostname()) || slices.Contains(s.cfg.Hosts, to.Hostname())) {
-		return nil, &apiError{http.StatusBadRequest, "", "The stand-in sends webhooks only to this machine."}
-	}
-	e := &endpoint{ID: newID("we"), URL: to.String(), Secret: newID("whsec")}
-	s.Endpoints = append(s.Endpoints, e)
-	return object{"id": e.ID, "object": "webhook_endpoint", "url": e.URL, "secret": e.Secret}, nil
-}
-
-func (s *Server) deleteEndpoint(id string, _ url.Values) (object, error) {
-	s.Endpoints = slices.DeleteFunc(s.Endpoints, func(e *endpoint) bool { return e.ID == id })
-	return object{"id": id, "object": "webhook_endpoint", "deleted": true}, nil
-}
-
-func (s *Server) createPortal(string, url.Values) (object, error) {
-	return object{"id": newID("bpc"), "object": "billing_portal.configuration", "login_page": object{"enabled": true, "url": s.cfg.URL + "/portal"}}, nil
 }

@@ -1,40 +1,72 @@
 package fakestripe
 
 import (
-	"errors"
+	"slices"
 	"time"
 )
 
-// Stripe charges an hour after a period has begun. It retries a failed payment a few times, and then cancels.
-const (
-	chargeAfter = time.Hour
-	retryAfter  = 3 * 24 * time.Hour
-	maxCharges  = 4
-)
+// Subscription is a membership as Stripe keeps it, with its customer.
+type Subscription struct {
+	ID, Session, Status    string
+	Amount                 int64
+	Every                  string
+	Created                time.Time
+	PeriodStart, PeriodEnd time.Time
+	Anchor                 time.Time
+	Periods                int // since Anchor
 
-type subscription struct {
-	ID, Session, Status string
-	Created, PeriodEnd  time.Time
-	Periods             int
-	Declines            bool // the member's card
-	Ending              bool // it is cancelled for the end of its period
-	CanceledAt          time.Time
-	Open                string // the invoice that is not paid yet
-	ChargeAt            time.Time
-	Charges             int // attempts for that invoice
+	Ending              bool      // it is cancelled for the end of its period
+	EndingByAPI         bool      // rather than in the portal
+	CancelAt            time.Time // it is cancelled for a date
+	CanceledAt, EndedAt time.Time
+	Schedule            string
+	Released            bool // from its schedule
+
+	Declines, NeedsConfirmation bool          // the member's card
+	Pause                       string        // the behavior of pause_collection
+	DueAfter                    time.Duration // of invoices that are sent; 0 if the card is charged
+	Free                        bool          // it has a coupon of 100 %
+	Credit                      int64         // the customer's balance
+	Pending                     []line        // for the next invoice
+
+	session  *session
+	invoices []*Invoice
 }
 
-type invoice struct {
-	ID, Subscription, Status, Payment string
-	Created, Start, End               time.Time
+// EndsAt returns the time for which it is cancelled; zero if it is not.
+func (sub *Subscription) EndsAt() time.Time {
+	if sub.Ending {
+		return sub.PeriodEnd
+	}
+	return sub.CancelAt
 }
 
-// subscribe needs s.mu.
+func (sub *Subscription) isBilled() bool {
+	return slices.Contains([]string{"active", "trialing", "past_due", "unpaid"}, sub.Status)
+}
+
+func (sub *Subscription) isScheduled() bool { return sub.Schedule != "" && !sub.Released }
+
+func (sub *Subscription) latest() *Invoice { return sub.invoices[len(sub.invoices)-1] }
+
+// anchorAt ends the current period at t, and counts further ones from there.
+func (sub *Subscription) anchorAt(t time.Time) {
+	sub.Anchor, sub.PeriodEnd = t, t
+	sub.Periods = 0
+}
+
+// The methods of Server in this file need Server.mu.
+
+func (s *Server) subscriptionWith(id string) *Subscription {
+	return find(s.Subscriptions, func(sub *Subscription) bool { return sub.ID == id })
+}
+
 func (s *Server) subscribe(one *session) {
-	sub := &subscription{ID: newID("sub"), Session: one.ID, Created: s.now(), PeriodEnd: s.now()}
-	s.Subscriptions, one.Subscription = append(s.Subscriptions, sub), sub.ID
-	s.beginPeriod(sub)
-	s.collect(sub)
+	sub := &Subscription{ID: newID("sub"), Session: one.ID, Status: "active", Amount: one.Amount, Every: one.Every,
+		Created: s.now(), Free: one.Buyer.FullDiscount, session: one}
+	s.Subscriptions = append(s.Subscriptions, sub)
+	one.Subscription = sub.ID
+	s.restartPeriod(sub)
 }
 
 // monthsLater stays within the month: a month after 31 January is the last day of February.
@@ -46,106 +78,91 @@ func monthsLater(t time.Time, months int) time.Time {
 	return later
 }
 
-func (s *Server) beginPeriod(sub *subscription) {
-	months := 1
-	if s.sessionAt(sub.Session).Every == "year" {
-		months = 12
-	}
+func prorate(amount int64, part, whole time.Duration) int64 {
+	return int64(float64(amount) * max(part, 0).Seconds() / whole.Seconds())
+}
+
+// beginPeriod returns the draft of the next period's invoice.
+func (s *Server) beginPeriod(sub *Subscription) *Invoice {
 	sub.Periods++
-	in := &invoice{ID: newID("in"), Subscription: sub.ID, Status: "open", Created: s.now(), Start: sub.PeriodEnd,
-		End: monthsLater(sub.Created, sub.Periods*months)}
-	s.Invoices = append(s.Invoices, in)
-	sub.PeriodEnd, sub.Open, sub.ChargeAt, sub.Charges = in.End, in.ID, in.Start.Add(chargeAfter), 0
+	months := sub.Periods
+	if sub.Every == "year" {
+		months *= 12
+	}
+	sub.PeriodStart, sub.PeriodEnd = sub.PeriodEnd, monthsLater(sub.Anchor, months)
+	if sub.Status == "trialing" {
+		sub.Status = "active"
+	}
+
+	item := line{Amount: sub.Amount, Start: sub.PeriodStart, End: sub.PeriodEnd}
+	if !sub.CancelAt.IsZero() && sub.CancelAt.Before(item.End) {
+		item.Amount = prorate(sub.Amount, sub.CancelAt.Sub(item.Start), item.End.Sub(item.Start))
+		item.End, item.Proration = sub.CancelAt, true
+		sub.anchorAt(sub.CancelAt)
+	}
+	return s.draft(sub, item)
 }
 
-// bill does what is due for a subscription. Needs s.mu.
-func (s *Server) bill(sub *subscription, now time.Time) {
-	switch {
-	case sub.Status == "canceled":
-	case sub.Open != "" && !sub.ChargeAt.After(now):
-		s.collect(sub)
-	case sub.PeriodEnd.After(now):
-	case sub.Ending:
-		s.cancel(sub)
+// restartPeriod begins a period now. Unlike a renewal's, its invoice does not wait.
+func (s *Server) restartPeriod(sub *Subscription) {
+	sub.anchorAt(s.now())
+	if in := s.beginPeriod(sub); in.AutoAdvance {
+		s.finalize(in)
+	}
+}
+
+// bill does what is due for a subscription.
+func (s *Server) bill(sub *Subscription, now time.Time) {
+	for sub.Status != "canceled" {
+		due := find(sub.invoices, func(in *Invoice) bool { return in.AutoAdvance && !in.NextAt.After(now) })
+		switch end := sub.EndsAt(); {
+		case due != nil:
+			s.advanceInvoice(due)
+		case !end.IsZero() && !end.After(now):
+			s.cancel(sub, end)
+		case sub.isBilled() && !sub.PeriodEnd.After(now):
+			s.beginPeriod(sub)
+			s.emitUpdate(sub)
+		default:
+			return
+		}
+	}
+}
+
+func (s *Server) emitUpdate(sub *Subscription) {
+	s.emit("customer.subscription.updated", subscriptionObject(sub))
+}
+
+// follow gives a subscription the status that results from an invoice. Only its latest invoice has that effect.
+func (s *Server) follow(in *Invoice, status string) {
+	switch sub := in.of; {
+	case in != sub.latest() || !sub.isBilled() || sub.Status == "trialing" || sub.Status == status:
+	case status == "canceled":
+		s.cancel(sub, s.now())
 	default:
-		s.beginPeriod(sub)
-		s.emit("customer.subscription.updated", s.subscriptionObject(sub))
+		sub.Status = status
+		s.emitUpdate(sub)
 	}
 }
 
-// collect charges the card for the open invoice.
-func (s *Server) collect(sub *subscription) {
-	in, was := find(s.Invoices, func(in *invoice) bool { return in.ID == sub.Open }), sub.Status
-	sub.Charges++
-	if sub.Declines {
-		sub.Status, sub.ChargeAt = "past_due", s.now().Add(retryAfter)
-		s.emit("invoice.payment_failed", s.invoiceObject(in, nil))
-	} else {
-		in.Status, in.Payment = "paid", s.charge(s.sessionAt(sub.Session), in.ID).ID
-		sub.Status, sub.Open = "active", ""
-		s.emit("invoice.paid", s.invoiceObject(in, nil))
+// cancel leaves open invoices open: Stripe no longer collects them, but the member can still pay them.
+func (s *Server) cancel(sub *Subscription, at time.Time) {
+	if !at.Equal(sub.EndsAt()) {
+		s.setEnding(sub, false)
+		sub.CanceledAt = at
 	}
-	if sub.Declines && sub.Charges >= maxCharges {
-		s.cancel(sub)
-	} else if was != "" && was != sub.Status {
-		s.emit("customer.subscription.updated", s.subscriptionObject(sub))
+	sub.Status, sub.EndedAt = "canceled", at
+
+	for _, in := range sub.invoices {
+		in.AutoAdvance = false
 	}
+	s.emit("customer.subscription.deleted", subscriptionObject(sub))
 }
 
-func (s *Server) cancel(sub *subscription) {
-	sub.Status = "canceled"
-	if sub.CanceledAt.IsZero() {
+func (s *Server) setEnding(sub *Subscription, ending bool) {
+	sub.Ending, sub.EndingByAPI = ending, false
+	sub.CancelAt, sub.CanceledAt = time.Time{}, time.Time{}
+	if ending {
 		sub.CanceledAt = s.now()
 	}
-	s.emit("customer.subscription.deleted", s.subscriptionObject(sub))
-}
-
-// changeSubscription is change for the running subscription of a session.
-func (s *Server) changeSubscription(ref string, fn func(*subscription)) error {
-	return s.changeSession(ref, func(one *session) error {
-		sub := s.subscriptionWith(one.Subscription)
-		if sub == nil || sub.Status == "canceled" {
-			return errors.New("this membership has ended")
-		}
-		fn(sub)
-		return nil
-	})
-}
-
-func (s *Server) subscriptionWith(id string) *subscription {
-	return find(s.Subscriptions, func(sub *subscription) bool { return sub.ID == id })
-}
-
-// SetEnding cancels the subscription of a session for the end of its period, or undoes that, as a member does in the portal.
-func (s *Server) SetEnding(ref string, ending bool) error {
-	return s.changeSubscription(ref, func(sub *subscription) {
-		sub.Ending, sub.CanceledAt = ending, time.Time{}
-		if ending {
-			sub.CanceledAt = s.now()
-		}
-		s.emit("customer.subscription.updated", s.subscriptionObject(sub))
-	})
-}
-
-// SetDeclines makes a member's card fail or work. A new card pays what is overdue.
-func (s *Server) SetDeclines(ref string, declines bool) error {
-	return s.changeSubscription(ref, func(sub *subscription) {
-		sub.Declines = declines
-		if !declines && sub.Status == "past_due" {
-			s.collect(sub)
-		}
-	})
-}
-
-// Billed returns the status of a session's subscription, and the end of the last period that is paid.
-func (s *Server) Billed(ref string) (status string, paidUntil time.Time) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	sub := s.subscriptionWith(s.sessionAt(ref).Subscription)
-	for _, in := range s.Invoices {
-		if in.Subscription == sub.ID && in.Status == "paid" {
-			paidUntil = in.End
-		}
-	}
-	return sub.Status, paidUntil
 }

@@ -58,15 +58,15 @@ type Server struct {
 // state has the oldest of everything first.
 type state struct {
 	Ahead         time.Duration // of the real time
+	Settings      Settings
+	Portals       []string
 	Sessions      []*session
-	Payments      []*payment
-	Subscriptions []*subscription
-	Invoices      []*invoice
+	Payments      []*Payment
+	Subscriptions []*Subscription
+	Invoices      []*Invoice
 	Endpoints     []*endpoint
 	Events        []Event
 }
-
-type endpoint struct{ ID, URL, Secret string }
 
 // Event is what a webhook gets.
 type Event struct {
@@ -85,7 +85,7 @@ func New(cfg Config) (*Server, error) {
 	if err != nil {
 		return nil, err
 	}
-	return s, json.Unmarshal(raw, &s.state)
+	return s, s.load(raw)
 }
 
 // change runs fn with the lock, and saves the state.
@@ -152,8 +152,7 @@ func find[T any](all []*T, matches func(*T) bool) *T {
 // emit needs s.mu.
 func (s *Server) emit(kind string, about object) {
 	e := Event{ID: newID("evt"), Type: kind, Created: s.now()}
-	e.Body, _ = json.Marshal(object{"id": e.ID, "object": "event", "type": kind, "created": e.Created.Unix(), // cannot fail
-		"livemode": s.cfg.Live, "data": object{"object": about}})
+	e.Body, _ = json.Marshal(s.eventObject(e, object{"object": about})) // cannot fail
 	s.Events = append(s.Events, e)
 	select {
 	case s.queued <- e:
@@ -194,17 +193,28 @@ func (s *Server) WebhookSecrets() map[string]string {
 	return out
 }
 
-// Deliver sends an event to all endpoints. It signs with the real time, as Stripe does with a test clock.
+func (s *Server) endpointsFor(kind string) (out []endpoint) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, e := range s.Endpoints {
+		if e.wants(kind) {
+			out = append(out, *e)
+		}
+	}
+	return out
+}
+
+// Deliver sends an event to the endpoints that have enabled it. It signs with the real time, as Stripe does with a test clock.
 func (s *Server) Deliver(ctx context.Context, e Event) error {
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
-	for url, secret := range s.WebhookSecrets() {
-		req, err := http.NewRequestWithContext(ctx, http.MethodPost, url, bytes.NewReader(e.Body))
+	for _, to := range s.endpointsFor(e.Type) {
+		req, err := http.NewRequestWithContext(ctx, http.MethodPost, to.URL, bytes.NewReader(e.Body))
 		if err != nil {
 			return err
 		}
 		req.Header.Set("Content-Type", "application/json; charset=utf-8")
-		req.Header.Set("Stripe-Signature", Signature(secret, time.Now(), e.Body))
+		req.Header.Set("Stripe-Signature", Signature(to.Secret, time.Now(), e.Body))
 		resp, err := s.cfg.Client.Do(req)
 		if err != nil {
 			return err

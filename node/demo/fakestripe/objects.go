@@ -1,6 +1,7 @@
 package fakestripe
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -58,61 +59,45 @@ func (s *Server) sessionObject(one *session, expand expansions) object {
 		out["payment_status"] = "no_payment_required"
 	}
 	if one.Payment != "" && expand.has("payment_intent") {
-		out["payment_intent"] = paymentObject(s.paymentWith(one.Payment), expand.below("payment_intent"))
+		out["payment_intent"] = s.intentObject(one.Payment, expand.below("payment_intent"))
 	}
 	if one.Subscription != "" && expand.has("subscription") {
-		out["subscription"] = s.subscriptionObject(s.subscriptionWith(one.Subscription))
+		out["subscription"] = subscriptionObject(s.subscriptionWith(one.Subscription))
 	}
 	return out
 }
 
-func paymentObject(p *payment, expand expansions) object {
-	out := object{"id": p.ID, "object": "payment_intent", "created": p.Created.Unix(), "latest_charge": chargeObject(p)["id"]}
-	if expand.has("latest_charge") {
-		out["latest_charge"] = chargeObject(p)
+// intentObject returns nil if neither a payment nor an invoice has that PaymentIntent.
+func (s *Server) intentObject(id string, expand expansions) object {
+	if p := s.paymentWith(id); p != nil {
+		out := object{"id": id, "object": "payment_intent", "created": p.Created.Unix(), "status": "succeeded", "latest_charge": "ch" + id[2:]}
+		if expand.has("latest_charge") {
+			out["latest_charge"] = chargeObject(p, expand.below("latest_charge"))
+		}
+		return out
+	}
+
+	if in := find(s.Invoices, func(in *Invoice) bool { return in.Intent != "" && in.intentID() == id }); in != nil {
+		return object{"id": id, "object": "payment_intent", "created": in.Created.Unix(), "status": in.Intent, "latest_charge": nil}
+	}
+	return nil
+}
+
+func chargeObject(p *Payment, expand expansions) object {
+	out := object{"id": "ch" + p.ID[2:], "object": "charge", "created": p.Created.Unix(), "payment_intent": p.ID, "amount": p.Amount,
+		"amount_refunded": p.Refunded, "refunded": p.Refunded == p.Amount, "disputed": p.Dispute != ""}
+	if expand.has("refunds") {
+		out["refunds"], _ = page(p.Refunds, nil, func(r Refund) object { return refundObject(p, r) }) // cannot fail
 	}
 	return out
 }
 
-func chargeObject(p *payment) object {
-	return object{"id": "ch" + p.ID[2:], "object": "charge", "payment_intent": p.ID, "amount": p.Amount, "amount_refunded": p.Refunded,
-		"refunded": p.Refunded == p.Amount, "disputed": p.Dispute != ""}
+func refundObject(p *Payment, r Refund) object {
+	return object{"id": r.ID, "object": "refund", "created": r.Created.Unix(), "payment_intent": p.ID, "amount": r.Amount, "status": r.Status}
 }
 
-func disputeObject(p *payment) object {
-	return object{"id": "du" + p.ID[2:], "object": "dispute", "created": p.Created.Unix(), "payment_intent": p.ID, "status": p.Dispute}
-}
-
-func (s *Server) subscriptionObject(sub *subscription) object {
-	out := object{"id": sub.ID, "object": "subscription", "created": sub.Created.Unix(), "status": sub.Status,
-		"metadata": s.sessionAt(sub.Session).Labels, "canceled_at": seconds(sub.CanceledAt), "cancel_at": nil, "cancel_at_period_end": false}
-	if sub.Ending { // as in the flexible billing mode, which is the default
-		out["cancel_at"] = sub.PeriodEnd.Unix()
-	}
-	return out
-}
-
-func (s *Server) invoiceObject(in *invoice, expand expansions) object {
-	of := s.sessionAt(s.subscriptionWith(in.Subscription).Session)
-	line := object{"object": "line_item", "period": object{"start": in.Start.Unix(), "end": in.End.Unix()},
-		"parent": object{"type": "subscription_item_details"}}
-	out := object{"id": in.ID, "object": "invoice", "created": in.Created.Unix(), "status": in.Status, "currency": of.Currency,
-		"amount_paid": 0, "period_end": in.Start.Unix(), "lines": listOf(line),
-		"parent": object{"type": "subscription_details", "subscription_details": object{"subscription": in.Subscription, "metadata": of.Labels}}}
-	if in.Status == "paid" {
-		out["amount_paid"] = of.Amount
-	}
-	if in.Status == "paid" && expand.has("payments") {
-		out["payments"] = listOf(s.invoicePaymentObject(in, nil))
-	}
-	return out
-}
-
-func (s *Server) invoicePaymentObject(in *invoice, expand expansions) object {
-	out := object{"id": "inpay" + in.ID[2:], "object": "invoice_payment", "status": "paid", "invoice": in.ID,
-		"payment": object{"type": "payment_intent", "payment_intent": in.Payment}}
-	if expand.has("invoice") {
-		out["invoice"] = s.invoiceObject(in, nil)
-	}
-	return out
+func disputeObject(p *Payment) object {
+	return object{"id": "du" + p.ID[2:], "object": "dispute", "created": cmp.Or(p.DisputedAt, p.Created).Unix(),
+		"payment_intent": p.ID, "amount": p.Amount, "status": p.Dispute,
+		"payment_method_details": object{"type": "card", "card": object{"case_type": cmp.Or(p.Case, "chargeback")}}}
 }

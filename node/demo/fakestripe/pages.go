@@ -25,19 +25,25 @@ func (s *Server) Handler() http.Handler {
 	pages := template.Must(template.New("").Parse(pagesHTML))
 	mux := http.NewServeMux()
 	s.addAPI(mux)
+
+	render := func(w http.ResponseWriter, name string, view object) {
+		w.Header().Set("Content-Type", "text/html; charset=utf-8")
+		w.Header().Set("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'")
+		_ = pages.ExecuteTemplate(w, name, view) // fails only if the client is gone
+	}
 	show := func(name string, wanted func(*http.Request, *session) bool) http.HandlerFunc {
 		return func(w http.ResponseWriter, r *http.Request) {
-			w.Header().Set("Content-Type", "text/html; charset=utf-8")
-			w.Header().Set("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'")
-			view := object{"Rows": s.rows(r, wanted), "Email": r.FormValue("email"), "Now": s.Now().Format(dayFormat), "Key": Key}
-			_ = pages.ExecuteTemplate(w, name, view) // fails only if the client is gone
+			render(w, name, object{"Rows": s.rows(r, wanted), "Switches": s.switches(), "Email": r.FormValue("email"),
+				"Now": s.Now().Format(dayFormat), "Key": Key})
 		}
 	}
+
 	mux.Handle("GET /pay/{id}", show("pay", func(r *http.Request, one *session) bool { return one.ID == r.PathValue("id") }))
 	mux.Handle("GET /portal", show("portal", func(r *http.Request, one *session) bool {
 		return one.Subscription != "" && strings.EqualFold(one.Buyer.Email, r.FormValue("email"))
 	}))
 	mux.Handle("GET /{$}", show("dashboard", func(_ *http.Request, one *session) bool { return one.Status == "complete" }))
+	mux.HandleFunc("GET /invoice/{id}", func(w http.ResponseWriter, r *http.Request) { render(w, "invoice", s.invoiceView(r.PathValue("id"))) })
 	mux.HandleFunc("POST /press", func(w http.ResponseWriter, r *http.Request) {
 		next, err := s.press(r)
 		if err != nil {
@@ -46,6 +52,7 @@ func (s *Server) Handler() http.Handler {
 		}
 		http.Redirect(w, r, next, http.StatusSeeOther)
 	})
+
 	sameSite := http.NewCrossOriginProtection().Handler(mux)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if !isLoopback((&url.URL{Host: r.Host}).Hostname()) { // a page of another site, through DNS rebinding
@@ -60,10 +67,7 @@ func (s *Server) Handler() http.Handler {
 func (s *Server) press(r *http.Request) (next string, err error) {
 	id, email := r.FormValue("session"), r.FormValue("email")
 	portal := "/portal?email=" + url.QueryEscape(email)
-	lastPayment := ""
-	if all := s.PaymentsOf(id); len(all) > 0 {
-		lastPayment = all[len(all)-1]
-	}
+
 	switch button := r.FormValue("button"); button {
 	case "pay":
 		err = s.Pay(id, Buyer{Name: r.FormValue("name"), Email: email})
@@ -73,14 +77,13 @@ func (s *Server) press(r *http.Request) (next string, err error) {
 		return portal, s.SetEnding(id, button == "cancel")
 	case "new-card":
 		return portal, s.SetDeclines(id, false)
-	case "decline":
-		return "/", s.SetDeclines(id, true)
-	case "refund":
-		return "/", s.Refund(lastPayment, 0)
-	case "dispute":
-		return "/", s.Dispute(lastPayment, "needs_response")
+	case "pay-invoice":
+		return "/invoice/" + url.PathEscape(r.FormValue("invoice")), s.payInvoiceWith(r.FormValue("invoice"))
+	case "day", "next-payment":
+		return "/", s.skip(r.Context(), button)
+	default:
+		return "/", s.pressOnDashboard(id, button)
 	}
-	return "/", s.skip(r.Context(), r.FormValue("button"))
 }
 
 // skip moves the clock by a day, or beyond the next payment.
@@ -102,7 +105,7 @@ func (s *Server) untilNextPayment() time.Duration {
 	defer s.mu.Unlock()
 	var waits []time.Duration
 	for _, sub := range s.Subscriptions {
-		if sub.Status != "canceled" {
+		if sub.isBilled() {
 			waits = append(waits, sub.PeriodEnd.Sub(s.now())+2*chargeAfter)
 		}
 	}
@@ -117,9 +120,9 @@ const dayFormat = "2 January 2006"
 // row is a session on a page.
 type row struct {
 	session
-	Price, State       string
-	CanReverse, IsLive bool // its last payment can be refunded; its subscription runs
-	Ending, Declines   bool
+	Price, State   string
+	IsLive, Ending bool // its subscription runs; it is cancelled for later
+	Buttons        []button
 }
 
 func (s *Server) rows(r *http.Request, wanted func(*http.Request, *session) bool) (out []row) {
@@ -134,38 +137,62 @@ func (s *Server) rows(r *http.Request, wanted func(*http.Request, *session) bool
 	return out
 }
 
+func formatPrice(amount int64, currency string) string {
+	if currency == "jpy" || currency == "krw" {
+		return fmt.Sprint(amount, " ", strings.ToUpper(currency))
+	}
+	return fmt.Sprintf("%d.%02d %s", amount/100, amount%100, strings.ToUpper(currency))
+}
+
 func (s *Server) rowOf(one *session) row {
-	out := row{session: *one, State: "paid", Price: fmt.Sprintf("%d.%02d %s", one.Amount/100, one.Amount%100, strings.ToUpper(one.Currency))}
-	if one.Currency == "jpy" || one.Currency == "krw" {
-		out.Price = fmt.Sprint(one.Amount, " ", strings.ToUpper(one.Currency))
-	}
+	out := row{session: *one, State: "paid", Price: formatPrice(one.Amount, one.Currency), Buttons: s.buttonsOf(one)}
 	if sub := s.subscriptionWith(one.Subscription); sub != nil {
-		out.Price += " a " + one.Every
-		out.IsLive, out.Ending, out.Declines = sub.Status != "canceled", sub.Ending, sub.Declines
-		switch {
-		case !out.IsLive:
-			out.State = "ended"
-		case sub.Status == "past_due":
-			out.State = "the last payment failed"
-		case sub.Ending:
-			out.State = "ends on " + sub.PeriodEnd.Format(dayFormat)
-		default:
-			out.State = "renews on " + sub.PeriodEnd.Format(dayFormat)
-		}
+		out.Price = formatPrice(sub.Amount, one.Currency) + " a " + sub.Every
+		out.IsLive, out.Ending = sub.Status != "canceled", !sub.EndsAt().IsZero()
+		out.State = sub.describe()
 	}
-	last := &payment{}
-	for _, p := range s.Payments {
-		if p.Session == one.ID {
-			last = p
-		}
-	}
-	switch {
-	case last.Dispute != "":
+
+	switch last := s.lastPayment(one); {
+	case last == nil:
+	case last.IsChargedBack():
 		out.State = "disputed"
-	case last.Refunded > 0:
+	case last.Refunded == last.Amount:
 		out.State = "refunded"
-	default:
-		out.CanReverse = last.ID != ""
+	case last.Refunded > 0:
+		out.State += ", " + formatPrice(last.Refunded, one.Currency) + " refunded"
 	}
 	return out
+}
+
+func (sub *Subscription) describe() string {
+	switch {
+	case sub.Status == "canceled":
+		return "ended"
+	case sub.latest().Intent == "requires_action":
+		return "the last payment needs a confirmation"
+	case sub.Status == "past_due":
+		return "the last payment failed"
+	case !sub.EndsAt().IsZero():
+		return "ends on " + sub.EndsAt().Format(dayFormat)
+	case sub.Status == "trialing":
+		return "free until " + sub.PeriodEnd.Format(dayFormat)
+	case sub.Status != "active":
+		return sub.Status
+	case sub.Pause != "":
+		return "payments are paused"
+	}
+	return "renews on " + sub.PeriodEnd.Format(dayFormat)
+}
+
+// invoiceView returns nil for an invoice that has no page.
+func (s *Server) invoiceView(id string) object {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+
+	in := s.invoiceWith(id)
+	if in == nil || in.Status == "draft" {
+		return nil
+	}
+	return object{"ID": id, "Product": in.of.session.Product, "Price": formatPrice(in.Due, in.of.session.Currency),
+		"Status": in.Status, "IsPayable": in.isPayable(), "NeedsConfirmation": in.Intent == "requires_action"}
 }

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"maps"
 	"path"
-	"slices"
 	"time"
 )
 
@@ -18,11 +17,14 @@ type session struct {
 	Payment, Subscription                string
 }
 
-type payment struct {
-	ID, Currency, Session, Invoice string
-	Amount, Refunded               int64
-	Created                        time.Time
-	Dispute                        string // its status; empty for none
+// Payment is a charge that has succeeded.
+type Payment struct {
+	ID, Session, Invoice string
+	Amount, Refunded     int64
+	Created              time.Time
+	Refunds              []Refund
+	Dispute, Case        string // its status and case type; empty for none
+	DisputedAt           time.Time
 }
 
 // Buyer is what somebody enters on the payment page.
@@ -38,8 +40,8 @@ func (s *Server) sessionAt(ref string) *session {
 	return find(s.Sessions, func(one *session) bool { return one.ID == path.Base(ref) })
 }
 
-func (s *Server) paymentWith(id string) *payment {
-	return find(s.Payments, func(p *payment) bool { return p.ID == id })
+func (s *Server) paymentWith(id string) *Payment {
+	return find(s.Payments, func(p *Payment) bool { return p.ID == id })
 }
 
 // changeSession is change for the session with an id or a URL.
@@ -59,24 +61,19 @@ func (s *Server) Pay(ref string, b Buyer) error {
 			return errors.New("this page has expired, or is paid already")
 		}
 		one.Status, one.Buyer = "complete", b
-		switch {
-		case one.Every != "":
-			s.subscribe(one)
-		case b.FullDiscount:
+		if b.FullDiscount {
 			one.Total = 0
-		default:
-			one.Payment = s.charge(one, "").ID
+		}
+
+		if one.Every != "" {
+			s.subscribe(one)
+		} else if one.Total > 0 {
+			one.Payment = newID("pi")
+			s.Payments = append(s.Payments, &Payment{ID: one.Payment, Session: one.ID, Amount: one.Total, Created: s.now()})
 		}
 		s.emit("checkout.session.completed", s.sessionObject(one, nil))
 		return nil
 	})
-}
-
-// charge needs s.mu.
-func (s *Server) charge(of *session, invoice string) *payment {
-	p := &payment{ID: newID("pi"), Currency: of.Currency, Session: of.ID, Invoice: invoice, Amount: of.Amount, Created: s.now()}
-	s.Payments = append(s.Payments, p)
-	return p
 }
 
 // PaymentsOf returns the ids of a session's payments, the oldest first. A subscription has several.
@@ -89,46 +86,6 @@ func (s *Server) PaymentsOf(ref string) (ids []string) {
 		}
 	}
 	return ids
-}
-
-// Refund gives back a part of a payment, or with 0 all that is left.
-func (s *Server) Refund(id string, amount int64) error {
-	return s.change(func() error { return s.refund(s.paymentWith(id), amount) })
-}
-
-func (s *Server) refund(p *payment, amount int64) error {
-	switch {
-	case p == nil:
-		return missing("payment_intent")
-	case p.Refunded == p.Amount:
-		return &apiError{400, "charge_already_refunded", "Charge has already been refunded."}
-	case slices.Contains([]string{"needs_response", "under_review", "lost"}, p.Dispute):
-		return &apiError{400, "charge_disputed", "Charge has been charged back; cannot issue a refund."}
-	case amount == 0:
-		amount = p.Amount
-	}
-	p.Refunded = min(p.Amount, p.Refunded+amount)
-	s.emit("charge.refunded", chargeObject(p))
-	return nil
-}
-
-// Dispute gives the dispute of a payment a status, such as warning_needs_response, needs_response or won.
-func (s *Server) Dispute(id, status string) error {
-	return s.change(func() error {
-		p := s.paymentWith(id)
-		if p == nil {
-			return errNoSuch
-		}
-		kind := "charge.dispute.updated"
-		if p.Dispute == "" {
-			kind = "charge.dispute.created"
-		} else if slices.Contains([]string{"won", "lost", "warning_closed"}, status) {
-			kind = "charge.dispute.closed"
-		}
-		p.Dispute = status
-		s.emit(kind, disputeObject(p))
-		return nil
-	})
 }
 
 // Copy makes an open session with the metadata of another, as a different shop on the same account could. It returns its URL.

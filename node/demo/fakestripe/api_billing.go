@@ -1,0 +1,87 @@
+package fakestripe
+
+import (
+	"net/url"
+	"slices"
+)
+
+func (s *Server) listInvoices(_ string, form url.Values) (object, error) {
+	return page(s.Invoices, form, func(in *Invoice) object {
+		if !matches(form, "subscription", in.Subscription) || !matches(form, "status", in.Status) {
+			return nil
+		}
+		return s.invoiceObject(in, expansions(form["expand[]"]).below("data"))
+	})
+}
+
+func (s *Server) listLines(id string, form url.Values) (object, error) {
+	in := s.invoiceWith(id)
+	if in == nil {
+		return nil, missing("invoice")
+	}
+	return linesObject(in, form), nil
+}
+
+func (s *Server) listInvoicePayments(_ string, form url.Values) (object, error) {
+	return page(s.Invoices, form, func(in *Invoice) object {
+		if in.Intent == "" || !matches(form, "invoice", in.ID) || !matches(form, "payment[payment_intent]", in.intentID()) {
+			return nil
+		}
+		return s.invoicePaymentObject(in, expansions(form["expand[]"]).below("data"))
+	})
+}
+
+func (s *Server) updateSubscription(id string, form url.Values) (object, error) {
+	sub := s.subscriptionWith(id)
+	switch {
+	case sub == nil:
+		return nil, missing("subscription")
+	case !form.Has("cancel_at_period_end"):
+		return subscriptionObject(sub), nil
+	case sub.Status == "canceled":
+		return nil, invalid("", "This subscription is canceled, and cannot be changed.")
+	case sub.isScheduled():
+		return nil, invalid("", "The schedule "+sub.Schedule+" manages this subscription, including its cancellation.")
+	}
+
+	s.setEnding(sub, form.Get("cancel_at_period_end") == "true")
+	sub.EndingByAPI = sub.Ending
+	s.emitUpdate(sub)
+	return subscriptionObject(sub), nil
+}
+
+func (s *Server) cancelSubscription(id string, _ url.Values) (object, error) {
+	sub := s.subscriptionWith(id)
+	if sub == nil || sub.Status == "canceled" {
+		return nil, missing("subscription")
+	}
+	s.cancel(sub, s.now())
+	return subscriptionObject(sub), nil
+}
+
+func (s *Server) releaseSchedule(id string, _ url.Values) (object, error) {
+	sub := find(s.Subscriptions, func(sub *Subscription) bool { return sub.Schedule == id })
+	if sub == nil {
+		return nil, missing("subscription schedule")
+	}
+	if sub.Released || sub.Status == "canceled" {
+		return nil, invalid("", "Only an active schedule can be released.")
+	}
+
+	sub.Released = true
+	s.emitUpdate(sub)
+	return object{"id": id, "object": "subscription_schedule", "status": "released", "released_subscription": sub.ID}, nil
+}
+
+func (s *Server) createPortal(_ string, form url.Values) (object, error) {
+	id := newID("bpc")
+	s.Portals = append(s.Portals, id)
+	return s.updatePortal(id, form)
+}
+
+func (s *Server) updatePortal(id string, _ url.Values) (object, error) {
+	if !slices.Contains(s.Portals, id) {
+		return nil, missing("configuration")
+	}
+	return object{"id": id, "object": "billing_portal.configuration", "login_page": object{"enabled": true, "url": s.cfg.URL + "/portal"}}, nil
+}
