@@ -2,6 +2,7 @@ package shop_test
 
 import (
 	"context"
+	"crypto/rand"
 	"maps"
 	"math/big"
 	"slices"
@@ -23,7 +24,8 @@ const mintCost = 10
 type chain struct {
 	passes.Payer // it has no sales and no profiles
 	sponsor.Sender
-	now func() time.Time
+	now  func() time.Time
+	sent sync.Map // by raw transaction: a function that mines it once, and returns its outcome
 
 	mu      sync.Mutex // guards the rest
 	block   uint64
@@ -32,6 +34,7 @@ type chain struct {
 	refusal error // of all transactions
 	outage  error // of all reads
 	reads   int
+	burnt   []string
 }
 
 // set changes the chain, as somebody other than the origin does.
@@ -54,13 +57,27 @@ func (c *chain) send(log model.PaymentLog, id string, change func(*model.PassSta
 	if err != nil {
 		return err
 	}
-	if err := log.Signed(model.SignedTransaction{Raw: []byte("signed"), MaxCost: big.NewInt(mintCost)}); err != nil {
+
+	raw := rand.Text()
+	if err := log.Signed(model.SignedTransaction{Raw: []byte(raw), MaxCost: big.NewInt(mintCost)}); err != nil {
 		return err
 	}
 	log.Sent("0xaa")
 
-	time.AfterFunc(blockTime, func() { _ = log.Changed(c.mine(id, change)) }) // the Ledger's store never fails
+	c.sent.Store(raw, sync.OnceValue(func() model.Outcome { return c.mine(id, change) }))
+	return c.Resume([][]byte{[]byte(raw)}, log)
+}
+
+func (c *chain) Resume(signed [][]byte, log model.PaymentLog) error {
+	mine, _ := c.sent.Load(string(signed[0]))
+	time.AfterFunc(blockTime, func() { _ = log.Changed(mine.(func() model.Outcome)()) }) // the Ledger's store fails only in a crash
 	return nil
+}
+
+func (c *chain) token(id string) model.PassState {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.tokens[id]
 }
 
 func (c *chain) mine(id string, change func(*model.PassState)) model.Outcome {
@@ -78,6 +95,9 @@ func (c *chain) mine(id string, change func(*model.PassState)) model.Outcome {
 }
 
 func (c *chain) Mint(_ context.Context, at model.PassAt, as model.PassState, log model.PaymentLog) error {
+	if !c.token(at.ID).Owner.IsZero() {
+		return fault.New("test", fault.Conflict, "the token exists")
+	}
 	return c.send(log, at.ID, func(p *model.PassState) {
 		*p = as
 		c.minted[at.ID] = as.Owner
@@ -85,7 +105,18 @@ func (c *chain) Mint(_ context.Context, at model.PassAt, as model.PassState, log
 }
 
 func (c *chain) Burn(_ context.Context, at model.PassAt, log model.PaymentLog) error {
-	return c.send(log, at.ID, func(p *model.PassState) { *p = model.PassState{} })
+	return c.send(log, at.ID, func(p *model.PassState) {
+		*p = model.PassState{}
+		c.burnt = append(c.burnt, at.ID)
+	})
+}
+
+func (c *chain) BurnToMove(ctx context.Context, at model.PassAt, log model.PaymentLog) error {
+	return c.Burn(ctx, at, log)
+}
+
+func (c *chain) MintAgain(ctx context.Context, at model.PassAt, as model.PassState, log model.PaymentLog) error {
+	return c.Mint(ctx, at, as, log)
 }
 
 func (c *chain) Renew(_ context.Context, at model.PassAt, by time.Duration, log model.PaymentLog) error {
@@ -119,8 +150,15 @@ func (*chain) Roles(_ context.Context, _ model.Address, all ...model.Address) (m
 	return map[model.Address]model.PassRoles{all[0]: {}}, nil
 }
 
-func (*chain) History(context.Context, model.Address, string, model.BlockRef) (model.PassHistory, error) {
-	return model.PassHistory{Burnt: map[string]bool{}}, nil
+func (c *chain) History(context.Context, model.Address, string, model.BlockRef) (model.PassHistory, error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+
+	past := model.PassHistory{Burnt: map[string]bool{}}
+	for _, id := range c.burnt {
+		past.Burnt[id] = true
+	}
+	return past, nil
 }
 
 func (*chain) DeployMinter(context.Context, model.Address, model.PaymentLog) error {

@@ -14,9 +14,16 @@ type rows struct {
 	mu     sync.Mutex // guards the rest
 	all    map[string][]byte
 	isFull bool
+	fails  func() bool // is asked before each write; may be nil
 }
 
 func newRows() *rows { return &rows{all: map[string][]byte{}} }
+
+func (r *rows) clone() *rows {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return &rows{all: maps.Clone(r.all)}
+}
 
 func (r *rows) setFull(isFull bool) {
 	r.mu.Lock()
@@ -30,9 +37,16 @@ func (r *rows) Write(changes map[string][]byte) error {
 	if r.isFull {
 		return fault.New("test", fault.Unavailable, "the disk is full")
 	}
+	if r.fails != nil && r.fails() {
+		return errDown
+	}
 
-	maps.Copy(r.all, changes)
-	maps.DeleteFunc(r.all, func(_ string, value []byte) bool { return value == nil })
+	for key, value := range changes {
+		r.all[key] = value
+		if value == nil {
+			delete(r.all, key)
+		}
+	}
 	return nil
 }
 

@@ -44,6 +44,7 @@ type setup struct {
 	mintingsADay  int64
 	poll          time.Duration
 	losesWebhooks bool
+	holdsEvents   bool // the test delivers them
 }
 
 // world has the real passes, cards and ledger, with one collection whose passes last 30 days.
@@ -56,6 +57,7 @@ type world struct {
 	ledger *sponsor.Ledger
 
 	passRows, recordRows, cardRows *rows
+	ledgerRows                     *rows
 	passes                         *passes.Service
 	cards                          *cards.Service
 	stop                           func()
@@ -80,9 +82,7 @@ func simulate(t *testing.T, s setup, test func(*world)) {
 		w.must(err)
 		w.api = w.stripe.Handler()
 		w.chain = &chain{now: w.stripe.Now, tokens: map[string]model.PassState{}, minted: map[string]model.Wallet{}}
-		w.ledger, err = sponsor.NewLedger(sponsor.LedgerConfig{Store: newRows(), Chains: map[model.ChainID]sponsor.Sender{chainID: w.chain},
-			Daily: map[model.ChainID]*big.Int{chainID: big.NewInt(mintCost * cmp.Or(s.mintingsADay, 1e6))}, Log: zap.NewNop()})
-		w.must(err)
+		w.openLedger(newRows())
 
 		w.start()
 		defer func() { w.stop() }()
@@ -93,6 +93,13 @@ func simulate(t *testing.T, s setup, test func(*world)) {
 
 		test(w)
 	})
+}
+
+func (w *world) openLedger(stored *rows) {
+	ledger, err := sponsor.NewLedger(sponsor.LedgerConfig{Store: stored, Chains: map[model.ChainID]sponsor.Sender{chainID: w.chain},
+		Daily: map[model.ChainID]*big.Int{chainID: big.NewInt(mintCost * cmp.Or(w.mintingsADay, 1e6))}, Log: zap.NewNop()})
+	w.must(err)
+	w.ledger, w.ledgerRows = ledger, stored
 }
 
 // start runs the shop from its stored rows.
@@ -112,7 +119,9 @@ func (w *world) start() {
 	var running errgroup.Group
 	running.Go(func() error { return w.passes.Run(ctx) })
 	running.Go(func() error { return w.cards.Run(ctx) })
-	running.Go(func() error { w.stripe.Run(ctx); return nil })
+	if !w.holdsEvents {
+		running.Go(func() error { w.stripe.Run(ctx); return nil })
+	}
 	w.stop = func() {
 		cancel()
 		w.must(running.Wait())

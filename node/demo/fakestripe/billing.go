@@ -107,6 +107,7 @@ func (s *Server) beginPeriod(sub *Subscription) *Invoice {
 func (s *Server) restartPeriod(sub *Subscription) {
 	sub.anchorAt(s.now())
 	if in := s.beginPeriod(sub); in.AutoAdvance {
+		in.NextAt = s.now()
 		s.finalize(in)
 	}
 }

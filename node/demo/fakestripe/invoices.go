@@ -111,7 +111,7 @@ func (s *Server) finalize(in *Invoice) {
 // collect tries the member's card. For an invoice that was sent, it only counts how long that is overdue.
 func (s *Server) collect(in *Invoice) {
 	in.Attempts++
-	in.NextAt = s.now().Add(retryAfter)
+	in.NextAt = in.NextAt.Add(retryAfter)
 	in.AutoAdvance = in.Attempts < maxAttempts
 
 	switch {
