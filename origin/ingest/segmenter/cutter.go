@@ -88,7 +88,7 @@ func (c *Cutter) Format() encoder.Format {
 func (c *Cutter) Add(f encoder.Frame) []Piece {
 	if f.Sound {
 		c.addSound(f)
-		if !c.soundOnly {
+		if !c.soundOnly || f.At < c.segment { // late sound can be older than the stream
 			return nil
 		}
 		return c.advance(encoder.Frame{At: f.At, Key: true})

@@ -304,6 +304,15 @@ func TestATrackBeyondTheLongestLagIsMovedAndReported(t *testing.T) {
 	}
 }
 
+func TestSoundFromBeforeTheStartBeginsNoPart(t *testing.T) {
+	picture := script{holes: [][2]time.Duration{{0, 13 * time.Second}}}
+	sound := script{holes: [][2]time.Duration{{0, 9400 * time.Millisecond}}, lag: 4100 * time.Millisecond}
+	for _, changes := range [][]time.Duration{nil, {0}, {10 * time.Second}} {
+		sound.changes = changes
+		run(perform(picture, sound, 17*time.Millisecond, 67, true), true).checkPieces(t)
+	}
+}
+
 func TestALongLagIsLearnt(t *testing.T) {
 	o := run(perform(script{}, script{lag: 6 * time.Second, lagFrom: 10 * time.Second}, 40*time.Millisecond, 50, false), false)
 	_, heard := o.shifts()
