@@ -494,6 +494,14 @@ groups:
           summary: "News from Stripe has waited for {{ $value | humanizeDuration }}"
           description: Buyers may be without their passes, and members without their renewals. 'streamgate cards show' says why.
           runbook_url: https://github.com/streamgate/streamgate/blob/main/docs/runbooks/payments.md#stripe-cannot-be-read
+      - alert: StreamGatePassesNearlyFull
+        expr: streamgate_passes_fullest_collection_ratio >= 0.8
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "A collection of passes is {{ $value | humanizePercentage }} full"
+          description: Once it is full, nobody new can buy its pass. 'streamgate passes list' names it, and says what to do.
+          runbook_url: https://github.com/streamgate/streamgate/blob/main/docs/runbooks/payments.md#a-collection-is-nearly-full
       - alert: StreamGatePaymentsStepWaits
         # Gifts may wait for the next day's budget, and take a while to be minted after midnight.
         expr: |

@@ -314,6 +314,11 @@
             - {expr: "streamgate_payments_oldest_step_age_seconds", legend: "{{instance}} {{chain}}: any step"}
             - {expr: "streamgate_payments_oldest_buyer_age_seconds", legend: "{{instance}} {{chain}}: buyer"}
             - {expr: "streamgate_payments_oldest_burn_age_seconds", legend: "{{instance}} {{chain}}: burn"}
+        - title: How full is the fullest collection?
+          about: Its share of the limit on passes, or on records. A full one sells no more.
+          unit: percentunit
+          queries:
+            - {expr: "streamgate_passes_fullest_collection_ratio", legend: "{{instance}}"}
         - title: How many orders by card have no pass?
           about: They are paid, and their pass cannot come or is overdue.
           queries:

@@ -96,6 +96,19 @@ tests:
           - {labels: 'ALERTS{alertname="StreamGateCardsUnfulfilled", alertstate="firing", instance="origin-1", severity="critical"}', value: 1}
           - {labels: 'ALERTS{alertname="StreamGateCardsLag", alertstate="firing", instance="origin-1", severity="critical"}', value: 1}
 
+  - name: a collection fills up
+    interval: 1m
+    input_series:
+      - {series: 'streamgate_passes_fullest_collection_ratio{instance="origin-1"}', values: "0.79x19 0.8x20"}
+    promql_expr_test:
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 30m
+        exp_samples: []
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 36m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="StreamGatePassesNearlyFull", alertstate="firing", instance="origin-1", severity="warning"}', value: 1}
+
   - name: a buyer and a burn wait
     interval: 1m
     input_series:

@@ -5,11 +5,11 @@ import (
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/shop/customers"
-	"github.com/streamgate/streamgate/origin/shop/passes"
+	"github.com/streamgate/streamgate/origin/shop/label"
 )
 
 // buildCustomers builds the list of customers. The passes must be built first.
-func (r *role) buildCustomers(labels *passes.Labels) (*customers.Directory, error) {
+func (r *role) buildCustomers(labels *label.Store) (*customers.Directory, error) {
 	cfg := customers.Config{Index: cluster{r}, Gated: r.gatedPasses, Names: labels, Viewings: r.stream.viewings,
 		Collections: customers.CollectionsOf(r.passes), Title: r.catalog.Title, Log: r.Log.Named("customers")}
 	d, err := customers.New(cfg)

@@ -12,6 +12,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/origin/api/shop"
+	"github.com/streamgate/streamgate/origin/shop/label"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 	"github.com/streamgate/streamgate/origin/shop/paymonitor"
 )
@@ -23,7 +24,7 @@ func passKey(master []byte) ([]byte, error) {
 }
 
 // buildPasses builds the service that creates passes for creators. It stays nil if no payer is configured.
-func (r *role) buildPasses(labels *passes.Labels) (err error) {
+func (r *role) buildPasses(labels *label.Store) (err error) {
 	if len(r.payers) == 0 {
 		return nil
 	}
@@ -48,6 +49,7 @@ func (r *role) buildPasses(labels *passes.Labels) (err error) {
 // monitorPayments reports the balance, the budget and the waiting steps. A standby builds none of this.
 func (r *role) monitorPayments() {
 	paymonitor.NewMetrics(r.Metrics, r.passes.Payments)
+	paymonitor.RegisterFullest(r.Metrics, r.passes.Collections.Fullest)
 	monitor := paymonitor.New(r.passes.Payments, r.Log)
 	r.parts.AddService("warnings about payments", monitor.Run)
 	r.parts.AddCheck(monitor.Check)

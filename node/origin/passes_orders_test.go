@@ -156,7 +156,7 @@ func TestCancellationOfAnInterruptedClaimLeavesNoPass(t *testing.T) {
 		p = w.start(immortal)
 		p.cancel(contract, id)
 		p.awaitOrder(contract, id, passes.OrderCancelled)
-		p.await("the supply", func() bool { return p.get(contract).Left == 10_000 })
+		p.await("the supply", func() bool { return p.get(contract).Left == 100_000 })
 		w.mine()
 		if sent := w.books().sent - before.sent; w.passesOf(contract, to) != 0 || sent != 0 && sent != 2 {
 			t.Errorf("step %d: %d passes after %d transactions", step, w.passesOf(contract, to), sent)

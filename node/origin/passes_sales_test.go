@@ -107,7 +107,7 @@ func TestSaleThatCannotWorkCostsNothing(t *testing.T) {
 		"/creator":   {Price: "5", Number: 1, PerWallet: 1, Creator: w.key.Address()},
 		"/price_wei": {Price: "0.1", Number: 1, PerWallet: 1, Creator: model.Address{1}},
 		"/ends":      {Price: "0", Number: 1, PerWallet: 1, Ends: time.Now().Add(-time.Hour)},
-		"/number":    {Price: "0", Number: 10_001, PerWallet: 1},
+		"/number":    {Price: "0", Number: 100_001, PerWallet: 1},
 	} {
 		if _, _, err := p.passes.Sales.Sell(t.Context(), contract, passes.NewSale{Terms: terms}); fault.FieldOf(err) != field {
 			t.Errorf("%s: %v", field, err)
@@ -118,7 +118,7 @@ func TestSaleThatCannotWorkCostsNothing(t *testing.T) {
 	abandoned, _, err := p.passes.Sales.Sell(t.Context(), contract, byWallet)
 	succeed(t, err)
 	succeed(t, p.passes.Sales.EndSale(contract, abandoned.Contract))
-	p.await("its passes", func() bool { return p.get(contract).Left == 10_000 })
+	p.await("its passes", func() bool { return p.get(contract).Left == 100_000 })
 	w.paidFor(before, 0)
 	_, err = p.direct().RevokeRole(t.Context(), contract, "admin", w.key.Address())
 	succeed(t, err)

@@ -32,7 +32,7 @@ import (
 	"github.com/streamgate/streamgate/origin/media/detect"
 	"github.com/streamgate/streamgate/origin/media/texttrack"
 	"github.com/streamgate/streamgate/origin/rest"
-	"github.com/streamgate/streamgate/origin/shop/passes"
+	"github.com/streamgate/streamgate/origin/shop/label"
 	"github.com/streamgate/streamgate/origin/store/gateway"
 	"github.com/streamgate/streamgate/web"
 )
@@ -84,7 +84,7 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 	if err != nil {
 		return err
 	}
-	labels := passes.NewLabels(r.rows)
+	labels := label.NewStore(r.rows)
 	if err := r.buildPasses(labels); err != nil {
 		return err
 	}

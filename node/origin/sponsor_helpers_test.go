@@ -28,6 +28,7 @@ import (
 	"github.com/streamgate/streamgate/chain/rpc/provider"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/kv"
+	"github.com/streamgate/streamgate/origin/shop/label"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 	"github.com/streamgate/streamgate/origin/shop/sponsor"
 	"github.com/streamgate/streamgate/test/harness/hardfork"
@@ -273,7 +274,7 @@ func (w *paying) start(steps int64) *process {
 	limits := sponsor.NewLimits(9, 99)
 	p.passes, err = passes.New(passes.Config{Payers: map[model.ChainID]passes.Payer{paidChain: passPayer{pay}}, Chains: []model.ChainID{paidChain},
 		Records: mortalRows{sponsor.Bucket{Bucket: w.db.Bucket("pass_records")}, p}, Key: []byte("key"), Tell: p.tell,
-		Labels: passes.NewLabels(w.db), PublicURL: publicURL,
+		Labels: label.NewStore(w.db), PublicURL: publicURL,
 		Ledger: ledger, Limits: limits, Store: mortalRows{sponsor.Bucket{Bucket: w.db.Bucket("passes")}, p}, Log: log})
 	succeed(w.t, err)
 	p.sponsor, err = sponsor.New(sponsor.Config{Payers: map[model.ChainID]sponsor.Payer{paidChain: pay}, Ledger: ledger, Limits: limits}, w, log)

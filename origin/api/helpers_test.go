@@ -47,7 +47,7 @@ import (
 	"github.com/streamgate/streamgate/origin/media/texttrack"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/rest/resttest"
-	"github.com/streamgate/streamgate/origin/shop/passes"
+	"github.com/streamgate/streamgate/origin/shop/label"
 	"github.com/streamgate/streamgate/origin/store"
 	"github.com/streamgate/streamgate/origin/store/storetest"
 	"github.com/streamgate/streamgate/origin/transfer/archive"
@@ -138,7 +138,7 @@ func (w *origin) serve(db *kv.DB, m *rest.Metrics, cl cluster) {
 	addresses, err := crypt.NewSealer(bytes.Repeat([]byte{1}, 32), "addresses")
 	must(t, err)
 	allSeries := series.New(w.catalog, w.videos, zap.NewNop())
-	labels := passes.NewLabels(db)
+	labels := label.NewStore(db)
 	collections := w.passes(db, labels)
 	directory := w.customers(db, cl, collections, labels)
 	traces, err := leaks.New(leaks.Config{Dir: t.TempDir(), Catalog: w.catalog, Room: w.uploads.Room, Log: zap.NewNop()})

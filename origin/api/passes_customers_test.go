@@ -13,11 +13,12 @@ import (
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/origin/events/viewing"
 	"github.com/streamgate/streamgate/origin/shop/customers"
+	"github.com/streamgate/streamgate/origin/shop/label"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
 // customers builds a list that is never complete, as if no watcher answered.
-func (w *origin) customers(db *kv.DB, cl cluster, collections *passes.Service, labels *passes.Labels) *customers.Directory {
+func (w *origin) customers(db *kv.DB, cl cluster, collections *passes.Service, labels *label.Store) *customers.Directory {
 	var err error
 	w.viewings, err = viewing.Open(db, w.events, w.catalog, nil)
 	must(w.t, err)

@@ -12,6 +12,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/internal/storage/kv"
+	"github.com/streamgate/streamgate/origin/shop/label"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 	"github.com/streamgate/streamgate/origin/shop/sponsor"
 )
@@ -55,8 +56,8 @@ func (readOnlyChain) States(
 	return slices.Repeat([]model.PassState{{Owner: owner, Expires: time.Unix(4e9, 0).UTC()}}, len(ids)), model.BlockRef{}, err
 }
 
-func (w *origin) passes(db *kv.DB, labels *passes.Labels) *passes.Service {
-	row := `{"contract":"` + crew + `","chain":1,"name":"Crew","state":"done","created_at":"2026-01-01T00:00:00Z"}`
+func (w *origin) passes(db *kv.DB, labels *label.Store) *passes.Service {
+	row := `{"contract":"` + crew + `","chain":1,"name":"Crew","supply":10000,"state":"done","created_at":"2026-01-01T00:00:00Z"}`
 	must(w.t, db.Bucket("passes").Put(wallet[:], []byte(row)))
 	must(w.t, db.Bucket("pass_records").Put(append(wallet[:], 'c'), []byte(`{"lasts_seconds":3600}`)))
 	failed := model.Address{4, 5, 6}

@@ -26,6 +26,7 @@ import (
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/cards"
 	"github.com/streamgate/streamgate/origin/shop/customers"
+	"github.com/streamgate/streamgate/origin/shop/label"
 	"github.com/streamgate/streamgate/origin/shop/mail"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
@@ -122,7 +123,7 @@ type Parts struct {
 	Client []byte
 	// Passes makes passes for creators who have none; nil if the operator pays for none.
 	Passes    *passes.Service
-	Labels    *passes.Labels
+	Labels    *label.Store
 	Customers *customers.Directory
 	// Mail sends claim links; nil if the operator has set no server.
 	Mail *mail.Outbox

@@ -7,6 +7,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/origin/rest"
+	"github.com/streamgate/streamgate/origin/shop/label"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
@@ -20,7 +21,7 @@ func namesOf(given map[string]string) (map[model.Wallet]string, error) {
 	for address, name := range given {
 		w, err := evm.ParseAddress(evm.Tidy(address))
 		if err == nil {
-			out[w], err = passes.TidyName(name)
+			out[w], err = label.TidyName(name)
 		}
 		if err != nil {
 			return nil, fault.At(op, fault.Invalid, "/names", "%.50s: %s", address, fault.Detail(err))

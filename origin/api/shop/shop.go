@@ -15,6 +15,7 @@ import (
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/cards"
 	"github.com/streamgate/streamgate/origin/shop/customers"
+	"github.com/streamgate/streamgate/origin/shop/label"
 	"github.com/streamgate/streamgate/origin/shop/mail"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
@@ -66,7 +67,7 @@ type Handlers struct {
 	Passes    *passes.Service // nil if the operator pays for no passes
 	Cards     *cards.Service  // nil like Passes
 	Mail      *mail.Outbox    // nil if the operator has set no server
-	Labels    *passes.Labels
+	Labels    *label.Store
 	Customers *customers.Directory
 	Accounts  *account.Accounts
 	Cluster   Cluster

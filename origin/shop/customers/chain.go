@@ -16,8 +16,8 @@ const (
 	usableFor = time.Minute
 	// refreshTime bounds one refresh. The next one keeps the passes that it has read.
 	refreshTime = 2 * time.Minute
-	// maxIndexPages bounds how much of a contract's index is read: 20,000 tokens.
-	maxIndexPages = 20
+	// maxIndexPages bounds how much of a contract's index is read: the 100,000 tokens of a full collection, and a page to find the end.
+	maxIndexPages = 101
 	// maxUngated is for how many collections with sales, but without a gate, an index is asked for. Watchers keep only 20
 	// such indexes, and would otherwise build them again and again.
 	maxUngated = 10

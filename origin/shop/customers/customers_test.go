@@ -18,6 +18,7 @@ import (
 	"github.com/streamgate/streamgate/origin/events/event"
 	"github.com/streamgate/streamgate/origin/events/viewing"
 	"github.com/streamgate/streamgate/origin/shop/customers"
+	"github.com/streamgate/streamgate/origin/shop/label"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
@@ -96,7 +97,7 @@ func inShop(t *testing.T, test func(*shop)) {
 	must(t, err)
 	synctest.Test(t, func(t *testing.T) {
 		s := &shop{t: t, promises: map[model.Address][]passes.Promise{}, chain: map[token]model.PassState{}, index: map[token]model.Wallet{}}
-		s.Directory, err = customers.New(customers.Config{Collections: s, Index: s, Names: passes.NewLabels(db), Viewings: viewings,
+		s.Directory, err = customers.New(customers.Config{Collections: s, Index: s, Names: label.NewStore(db), Viewings: viewings,
 			Gated: func(context.Context) ([]model.TokenRef, bool) {
 				return []model.TokenRef{{Contract: club}, {Contract: outside}}, !s.down
 			},

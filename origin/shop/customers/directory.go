@@ -9,6 +9,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/shop/label"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
@@ -50,7 +51,7 @@ type Config struct {
 	Index       Index
 	// Gated lists the ERC-721 contracts that gates name, and reports whether the kind of all contracts is known.
 	Gated    func(context.Context) (_ []model.TokenRef, complete bool)
-	Names    *passes.Labels
+	Names    *label.Store
 	Viewings Viewings
 	Title    func(model.VideoID) (string, error)
 	Now      func() time.Time // nil for time.Now

@@ -19,6 +19,7 @@ import (
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/node/demo/mailbox"
 	"github.com/streamgate/streamgate/origin/account"
+	"github.com/streamgate/streamgate/origin/shop/label"
 	"github.com/streamgate/streamgate/origin/shop/mail"
 	"github.com/streamgate/streamgate/origin/shop/mail/relay"
 	"github.com/streamgate/streamgate/origin/shop/passes"
@@ -57,7 +58,7 @@ func open(t *testing.T, dailyLimit int) *origin {
 	o := &origin{t: t, now: time.Date(2027, 1, 1, 12, 0, 0, 0, time.UTC)}
 	o.orders, err = passes.New(passes.Config{Payers: map[model.ChainID]passes.Payer{1: noChain{}}, Chains: []model.ChainID{1},
 		Ledger: new(sponsor.Ledger), Limits: sponsor.NewLimits(1, 1), Store: db.Bucket("passes"), Records: db.Bucket("pass_records"),
-		Labels: passes.NewLabels(db), Key: []byte("key"), Tell: func(context.Context, ...model.Event) error { return nil }, Log: zap.NewNop()})
+		Labels: label.NewStore(db), Key: []byte("key"), Tell: func(context.Context, ...model.Event) error { return nil }, Log: zap.NewNop()})
 	must(t, err)
 	o.box = mailbox.New(mailbox.Config{Recipient: func(string) error {
 		o.tries.Add(1)

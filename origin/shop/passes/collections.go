@@ -3,6 +3,7 @@ package passes
 import (
 	"cmp"
 	"crypto/rand"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -11,6 +12,16 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
+)
+
+// The limits of a collection, whose records are all in memory.
+const (
+	// maxPasses is the largest supply, and that of a collection without one. One sale may take all, so it must not exceed saleRange.
+	maxPasses = 100_000
+	// maxRecords limits its passes and its orders, including those that were taken back or cancelled.
+	maxRecords = 250_000
+	// warnFrom is the share of either from which it has a warning. The alert StreamGatePassesNearlyFull has the same.
+	warnFrom = 0.8
 )
 
 // Collections creates and describes the contracts of passes.
@@ -48,8 +59,8 @@ func (s Collections) Create(n NewCollection) (Collection, error) {
 		return Collection{}, fault.At(op, fault.Invalid, "/symbol", "want up to %d letters and digits", maxSymbol)
 	case checkLasts(n.Lasts) != nil:
 		return Collection{}, checkLasts(n.Lasts)
-	case n.Supply > maxGiven:
-		return Collection{}, fault.At(op, fault.Invalid, "/supply", "%d passes, limit %d", n.Supply, maxGiven)
+	case n.Supply > maxPasses:
+		return Collection{}, fault.At(op, fault.Invalid, "/supply", "%d passes, limit %d", n.Supply, maxPasses)
 	}
 	wanted, err := s.checkProfile(n.Profile)
 	if err != nil {
@@ -206,6 +217,7 @@ func (c *collection) summary() Collection {
 	out := c.Collection
 	out.Given = c.tally.given
 	out.Left = c.left()
+	out.Warning = c.warning()
 	out.HasSales = len(c.sales) > 0
 	if c.profile != nil {
 		status := c.profile.ProfileStatus
@@ -214,8 +226,12 @@ func (c *collection) summary() Collection {
 	return out
 }
 
-// left returns how many passes are neither held nor promised to a gift, a link or a sale.
-func (c *collection) left() int {
+func (c *collection) supply() int { return cmp.Or(int(c.Supply), maxPasses) }
+
+func (c *collection) left() int { return max(0, c.supply()-c.used()) }
+
+// used returns how many passes are held, or promised to a gift, a link, a checkout or a sale.
+func (c *collection) used() int {
 	used := c.tally.used + c.tally.openLinks + len(c.holds)
 	adopted := 0
 	for _, sale := range c.sales {
@@ -229,7 +245,7 @@ func (c *collection) left() int {
 	if c.Supply > 0 { // the numbers that gifts found taken are usually those of an adopted sale
 		used += max(c.tally.strangers, adopted)
 	}
-	return max(0, cmp.Or(int(c.Supply), maxGiven)-max(0, used))
+	return max(0, used)
 }
 
 // room fails unless the collection can have n more passes.
@@ -245,9 +261,35 @@ func (c *collection) room(field string, n int) error {
 }
 
 func (c *collection) roomForRecords(n int) error {
-	if max(len(c.passes), len(c.orders))+n > maxRecords {
+	if c.records()+n > maxRecords {
 		return fault.New("origin/shop/passes", fault.Conflict,
 			"a collection remembers up to %d passes and orders, including cancelled ones: create another", maxRecords)
 	}
 	return nil
+}
+
+func (c *collection) records() int { return max(len(c.passes), len(c.orders)) }
+
+// warning says what to do about a collection that nears a limit. A small supply that sells out is what its creator wanted.
+func (c *collection) warning() string {
+	const another = "create another collection, add it to the videos' gates, and sell that one"
+	switch {
+	case c.records() >= warnFrom*maxRecords:
+		return fmt.Sprintf("%d of at most %d passes and orders are on record, including cancelled ones: %s", c.records(), maxRecords, another)
+	case c.used() >= warnFrom*maxPasses:
+		return fmt.Sprintf("%d of at most %d passes are held or reserved, including expired ones: take expired passes back, or %s",
+			c.used(), c.supply(), another)
+	}
+	return ""
+}
+
+// Fullest returns the largest share of a limit that a collection uses.
+func (s Collections) Fullest() (share float64) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+
+	for _, c := range s.collections {
+		share = max(share, float64(c.used())/maxPasses, float64(c.records())/maxRecords)
+	}
+	return share
 }

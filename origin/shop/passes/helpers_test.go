@@ -97,8 +97,13 @@ func (c *chain) Resume(_ [][]byte, log model.PaymentLog) error {
 
 func (c *chain) Run(context.Context, func() model.PaymentLog) error { return nil }
 
-func (c *chain) States(context.Context, model.Address, ...string) ([]model.PassState, model.BlockRef, error) {
-	return nil, model.BlockRef{Number: mined.Block}, nil
+func (c *chain) States(_ context.Context, _ model.Address, ids ...string) (all []model.PassState, _ model.BlockRef, _ error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, id := range ids {
+		all = append(all, model.PassState{Owner: c.owners[id]})
+	}
+	return all, model.BlockRef{Number: mined.Block}, nil
 }
 
 func (c *chain) Deploy(_ context.Context, _ model.Hash, _ []byte, log model.PaymentLog) error {
@@ -109,7 +114,25 @@ func (c *chain) Mint(ctx context.Context, t model.PassAt, as model.PassState, lo
 	if owner, _ := c.Recipient(ctx, t, 0); !owner.IsZero() {
 		return fault.New("test", fault.Conflict, "token %s exists", t.ID)
 	}
-	return c.send(log, func() { c.owners[t.ID] = as.Owner })
+	out := mined
+	out.Transfers = []model.PassTransfer{{ID: t.ID, To: as.Owner}}
+	return c.sendWith(out, log, func() { c.owners[t.ID] = as.Owner })
+}
+
+func (c *chain) Burn(_ context.Context, t model.PassAt, log model.PaymentLog) error {
+	c.mu.Lock()
+	out := mined
+	out.Transfers = []model.PassTransfer{{ID: t.ID, From: c.owners[t.ID]}}
+	c.mu.Unlock()
+	return c.sendWith(out, log, func() { delete(c.owners, t.ID) })
+}
+
+func (c *chain) BurnToMove(ctx context.Context, t model.PassAt, log model.PaymentLog) error {
+	return c.Burn(ctx, t, log)
+}
+
+func (c *chain) MintAgain(ctx context.Context, t model.PassAt, as model.PassState, log model.PaymentLog) error {
+	return c.Mint(ctx, t, as, log)
 }
 
 func (c *chain) History(context.Context, model.Address, string, model.BlockRef) (model.PassHistory, error) {

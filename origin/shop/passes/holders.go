@@ -40,7 +40,7 @@ func (s Holders) Of(contract model.Address, indexed []model.Holding) ([]Holder, 
 	}
 
 	all := map[string]Holder{}
-	for _, p := range c.passes {
+	for p := range inTurns(s.registry, c.passes) {
 		if h := holderOf(p, time.Now()); h.State != "" && p.isListed() {
 			all[h.Token] = h
 		}

@@ -10,10 +10,11 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-// Token ids. Permanent gifts count from 1, as every release expects in the bucket "passes". Each sale has a range
+// Token ids. The first permanent gifts count from 1, as every release expects in the bucket "passes". Each sale has a range
 // above them. All other ids have twelve digits and are derived from what they are for, so that even an origin with
 // a restored database cannot mint two passes for one order.
 const (
+	maxNumbered  = 10_000 // every release picks the bucket of a pass by this, so it cannot change
 	saleRange    = 100_000
 	firstDerived = 100_000_000_000
 )
@@ -88,7 +89,7 @@ func (s Holders) Give(contract model.Address, wallets []model.Wallet, lasts int6
 		switch was := failed[w]; {
 		case was != nil:
 			p.Number, p.Lasts, p.history = was.Number, was.Lasts, was.history
-		case lasts == 0 && last < maxGiven && c.passes[last+1] == nil:
+		case lasts == 0 && last < maxNumbered && c.passes[last+1] == nil:
 			last++
 			p.Number, added = last, added+1
 		default:

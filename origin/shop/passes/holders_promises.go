@@ -41,10 +41,10 @@ func (s Holders) Promises(contract model.Address) []Promise {
 
 	c := s.orEmpty(contract)
 	all := make([]Promise, 0, max(len(c.orders), len(c.passes)))
-	for _, o := range c.orders {
+	for o := range inTurns(s.registry, c.orders) {
 		all = append(all, promiseOf(o, c.passes[o.Number], time.Now()))
 	}
-	for _, p := range c.passes {
+	for p := range inTurns(s.registry, c.passes) {
 		if p.order == nil && !p.Wallet.IsZero() && p.isListed() {
 			all = append(all, promiseOf(nil, p, time.Now()))
 		}

@@ -10,6 +10,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/walletlist"
 	"github.com/streamgate/streamgate/origin/account"
+	"github.com/streamgate/streamgate/origin/shop/label"
 )
 
 // ordersPerWrite keeps a transaction below the database's limit.
@@ -29,7 +30,7 @@ type NewOrder struct {
 
 // tidy returns the request as it is stored.
 func (n NewOrder) tidy() (NewOrder, error) {
-	name, err := TidyName(n.Name)
+	name, err := label.TidyName(n.Name)
 	n.Name, n.Email = name, strings.TrimSpace(n.Email)
 	isAddress := walletlist.IsEmail(n.Email) && len(n.Email) <= walletlist.MaxEmail && n.Email == walletlist.Plain(n.Email)
 	if n.Email != "" && !isAddress {

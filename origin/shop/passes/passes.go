@@ -18,16 +18,15 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/shop/label"
 	"github.com/streamgate/streamgate/origin/shop/sponsor"
 )
 
 const (
 	maxCollections = 1_000
-	// maxGiven bounds the passes of a collection, and MaxWallets those of one request.
-	maxGiven   = 10_000
+	// MaxWallets bounds the passes of one request.
 	MaxWallets = 1_000
-	maxRecords = 50_000 // passes or orders of a collection, including those that were taken back
-	maxName    = 60     // characters
+	maxName    = 60 // characters
 	maxSymbol  = 11
 	// retryWindow is how long an identical request without an idempotency key counts as a retry.
 	retryWindow = 10 * time.Minute
@@ -41,7 +40,7 @@ type Config struct {
 	Limits  *sponsor.Limits // of free claims
 	Store   Store           // collections and numbered gifts
 	Records Store           // everything else, in the format compat.Passes
-	Labels  *Labels
+	Labels  *label.Store
 	Key     []byte                                      // derives links and token ids; it must never change
 	Tell    func(context.Context, ...model.Event) error // ignores an event whose key it has seen
 	Log     *zap.Logger

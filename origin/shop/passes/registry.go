@@ -6,6 +6,8 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
+	"iter"
+	"runtime"
 	"sync"
 	"time"
 
@@ -123,6 +125,29 @@ func (s *registry) deployed(contract model.Address) (*collection, error) {
 		return nil, fault.New("origin/shop/passes", fault.Conflict, "the pass is not on the chain yet: try again soon")
 	}
 	return c, err
+}
+
+// recordsPerTurn is about a millisecond's work for a list.
+const recordsPerTurn = 200
+
+// inTurns yields the records for a list. It needs s.mu, but releases it now and then, so that a long list holds up no buyer.
+// A record that is added meanwhile may be left out.
+func inTurns[K comparable, V any](s *registry, all map[K]V) iter.Seq[V] {
+	return func(yield func(V) bool) {
+		count := 0
+		for _, r := range all {
+			if !yield(r) {
+				return
+			}
+
+			count++
+			if count%recordsPerTurn == 0 {
+				s.mu.Unlock()
+				runtime.Gosched()
+				s.mu.Lock()
+			}
+		}
+	}
 }
 
 // notify wakes the worker. Every commit does. Needs s.mu.

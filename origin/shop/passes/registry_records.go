@@ -157,7 +157,7 @@ func (s *registry) addGifts(c *collection, all []*pass) error {
 	var numbered []*pass
 	var others []record
 	for _, p := range all {
-		if p.Number <= maxGiven {
+		if p.Number <= maxNumbered {
 			numbered = append(numbered, p)
 		} else {
 			others = append(others, p)

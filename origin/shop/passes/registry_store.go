@@ -39,6 +39,9 @@ type Collection struct {
 	Given       Given         `json:"given"`
 	Salt        model.Hash    `json:"salt"`
 
+	// Warning says what to do if it nears the limit on passes or on records, and is empty otherwise.
+	Warning string `json:"-"`
+
 	HasSales       bool `json:"-"`
 	RecoveryByMail bool `json:"-"` // it has a record of its own
 	// Profile is nil for a collection of a release up to 0.4. It has a record of its own.

@@ -144,7 +144,7 @@ func sourceOf(o *order, p *pass) Source {
 
 // SourceOfToken returns FromSale for the ids that sales made here mint, and otherwise nothing.
 func SourceOfToken(id string) Source {
-	if n, err := strconv.Atoi(id); err == nil && n > saleRange && n/saleRange <= maxSales {
+	if n, err := strconv.Atoi(id); err == nil && n > saleRange && (n-1)/saleRange <= maxSales {
 		return FromSale
 	}
 	return ""

@@ -76,3 +76,9 @@ func (m *Metrics) collectChain(to chan<- prometheus.Metric, s paystatus.Status, 
 	set(m.buyerAge, s.OldestBuyer.Age(now).Seconds())
 	set(m.burnAge, s.OldestBurn.Age(now).Seconds())
 }
+
+// RegisterFullest registers the gauge of the fullest collection, which calls share at each scrape.
+func RegisterFullest(reg prometheus.Registerer, share func() float64) {
+	reg.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: "streamgate_passes_fullest_collection_ratio",
+		Help: "The largest share of the limit on passes, or on records, that a collection uses."}, share))
+}

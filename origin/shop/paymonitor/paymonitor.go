@@ -20,7 +20,7 @@ import (
 )
 
 const (
-	// lookEvery is how often the warnings are renewed. Each look scans all passes.
+	// lookEvery is how often the warnings are renewed.
 	lookEvery = 5 * time.Second
 	// quietFor is how long a warning must be gone before it is logged again. Fees and reservations move the figures
 	// back and forth across their thresholds.

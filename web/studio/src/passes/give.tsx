@@ -15,7 +15,7 @@ import { handList } from './handedlist';
 import { type Collection, pageOf, same } from './pass';
 import { Term } from './validity';
 
-const mostGiven = 10_000; // passes of a collection
+const mostGiven = 10_000; // wallets of one list
 const perRequest = 1_000; // wallets
 
 /** Returns how many of the wallets had been given a pass before. */

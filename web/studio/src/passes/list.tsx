@@ -144,8 +144,8 @@ function Create({ close }: { close: () => void }): JSX.Element {
         label={t('How many can there be?')}
         value={supply}
         set={setSupply}
-        max={10_000}
-        note={t('Optional. Up to 10,000.')}
+        max={100_000}
+        note={t('Optional. Up to 100,000.')}
       />
       <Validity seconds={lasts} set={setLasts} />
       <p class="buttons">

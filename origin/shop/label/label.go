@@ -1,4 +1,5 @@
-package passes
+// Package label stores what creators add to the chain's facts: names for wallets, and pictures for passes.
+package label
 
 import (
 	"cmp"
@@ -16,13 +17,12 @@ import (
 
 const (
 	maxNames      = 1_000_000
-	maxKnownNames = 300_000            // in memory, for the list of customers
-	maxPictures   = 2 * maxCollections // creators' own contracts can have one too
+	maxKnownNames = 300_000 // in memory, for the list of customers
+	maxPictures   = 2_000   // twice the limit on collections, because creators' own contracts can have one too
 )
 
-// Labels are what creators add to the chain's facts: names for wallets, and pictures for passes. Safe for
-// concurrent use.
-type Labels struct {
+// Store has the names and the pictures. Safe for concurrent use.
+type Store struct {
 	names, pictures *boundedRows
 	known           *memo.Mirror[model.Wallet, string] // of names
 }
@@ -38,9 +38,9 @@ type boundedRows struct {
 	counted bool
 }
 
-// NewLabels does not access the database, which must have no other Labels.
-func NewLabels(db *kv.DB) *Labels {
-	l := &Labels{
+// NewStore does not access the database, which must have no other Store.
+func NewStore(db *kv.DB) *Store {
+	l := &Store{
 		names:    &boundedRows{Bucket: db.Bucket("pass_names"), what: "names", limit: maxNames},
 		pictures: &boundedRows{Bucket: db.Bucket("pass_pictures"), what: "pictures", limit: maxPictures},
 	}
@@ -63,7 +63,7 @@ func (b *boundedRows) read(keys []model.Address) (map[model.Address]string, erro
 
 // write sets all rows or none. An empty value deletes its row.
 func (b *boundedRows) write(rows map[model.Address]string) error {
-	const op = "origin/shop/passes.Labels"
+	const op = "origin/shop/label.Store"
 	if len(rows) == 0 {
 		return nil
 	}
@@ -107,41 +107,41 @@ func (b *boundedRows) write(rows map[model.Address]string) error {
 func TidyName(name string) (string, error) {
 	name = walletlist.Plain(name)
 	if n := utf8.RuneCountInString(name); n > walletlist.MaxName {
-		return "", fault.At("origin/shop/passes", fault.Invalid, "/name",
+		return "", fault.At("origin/shop/label", fault.Invalid, "/name",
 			"the name has %d characters, limit %d", n, walletlist.MaxName)
 	}
 	return name, nil
 }
 
 // Names returns the names of those wallets that have one.
-func (l *Labels) Names(wallets ...model.Wallet) (map[model.Wallet]string, error) {
+func (l *Store) Names(wallets ...model.Wallet) (map[model.Wallet]string, error) {
 	names, err := l.known.Get(wallets)
 	maps.DeleteFunc(names, func(_ model.Wallet, name string) bool { return name == "" })
 	return names, err
 }
 
-// SetNames stores up to MaxWallets names that TidyName returned. An empty one erases the wallet's name.
-func (l *Labels) SetNames(names map[model.Wallet]string) error {
+// SetNames stores up to passes.MaxWallets names that TidyName returned. An empty one erases the wallet's name.
+func (l *Store) SetNames(names map[model.Wallet]string) error {
 	defer l.known.Forget(slices.Collect(maps.Keys(names))...)
 	return l.names.write(names)
 }
 
 // Picture returns the JPEG of a pass; NotFound if it has none.
-func (l *Labels) Picture(contract model.Address) ([]byte, error) {
+func (l *Store) Picture(contract model.Address) ([]byte, error) {
 	jpeg, err := l.pictures.Get(contract[:])
 	if fault.KindOf(err) == fault.NotFound {
-		return nil, fault.New("origin/shop/passes.Picture", fault.NotFound, "the pass has no picture")
+		return nil, fault.New("origin/shop/label.Picture", fault.NotFound, "the pass has no picture")
 	}
 	return jpeg, err
 }
 
 // HasPicture reports whether a pass has a picture that can be read now.
-func (l *Labels) HasPicture(contract model.Address) bool {
+func (l *Store) HasPicture(contract model.Address) bool {
 	has, _ := l.pictures.Has(contract[:])
 	return has
 }
 
 // SetPicture stores the JPEG of a pass, or removes it if that is empty.
-func (l *Labels) SetPicture(contract model.Address, jpeg []byte) error {
+func (l *Store) SetPicture(contract model.Address, jpeg []byte) error {
 	return l.pictures.write(map[model.Address]string{contract: string(jpeg)})
 }
