@@ -772,6 +772,10 @@ benchmarks:
     needs: [setup, setup-contracts, build]
     run: go test -vet=off -count=1 -parallel 4 -timeout 30m ./test/faults/payments -run '^$' -bench "Claims$RUN" -benchtime 1x $FLAGS
 
+  - name: bench-members
+    about: a checkout and a renewal with 50,000 members against 5,000, their memory, and the start; FLAGS="-members 10000"
+    run: go test -vet=off ./origin/shop -run '^$' -bench Members -benchtime 1x -timeout 20m -args $FLAGS
+
   - name: bench-catalog
     about: lists, search, publishing and keys with 100,000 videos, in the origin's own database and in PostgreSQL; a takeover and a sweep; FLAGS="-videos 10000"
     needs: [setup, build]
