@@ -61,19 +61,39 @@ type MembershipState string
 // The states of a membership.
 const (
 	MembershipActive  MembershipState = "active"
-	MembershipPastDue MembershipState = "past_due" // a payment has failed
+	MembershipPastDue MembershipState = "past_due" // a payment is missing
 	MembershipEnding  MembershipState = "ending"   // it is cancelled for the end of its period
 	MembershipEnded   MembershipState = "ended"
 )
 
+// MembershipReason refines the state of a membership. It is empty while that is paid as agreed.
+type MembershipReason string
+
+// The reasons; docs/memberships.md explains each.
+const (
+	ReasonTrial          MembershipReason = "trial"
+	ReasonFree           MembershipReason = "free_period"
+	ReasonInvoiceDelayed MembershipReason = "invoice_delayed"
+	ReasonInvoiceOpen    MembershipReason = "invoice_open"
+	ReasonPaymentFailed  MembershipReason = "payment_failed"
+	ReasonUnconfirmed    MembershipReason = "confirmation_needed"
+	ReasonUnpaid         MembershipReason = "unpaid"
+	ReasonPaused         MembershipReason = "paused"
+	ReasonReplaced       MembershipReason = "replaced"
+	ReasonUnknown        MembershipReason = "unknown"
+)
+
 // Membership is what a member may know about the payments for a pass.
 type Membership struct {
-	State MembershipState `json:"state"`
-	Price string          `json:"price"` // as 9.50 EUR, before any discount
-	Every string          `json:"every"` // month or year
-	// PaidUntil is the end of the last paid period, and so the time of an active membership's next payment.
+	State  MembershipState  `json:"state"`
+	Reason MembershipReason `json:"reason,omitempty"`
+	Price  string           `json:"price"` // as 9.50 EUR, before any discount
+	Every  string           `json:"every"` // month or year
+	// PaidUntil is the end of the last paid or free period, and so the time of an active membership's next payment.
 	PaidUntil time.Time `json:"paid_until"`
 	PortalURL string    `json:"portal_url,omitempty"` // where the member cancels, or changes the card
+	// InvoiceURL is where the member pays or confirms an open invoice. The team's lists leave it out.
+	InvoiceURL string `json:"invoice_url,omitempty"`
 }
 
 // MembershipQuery is an edge's question about a viewer who is signed in.

@@ -136,6 +136,8 @@ var sameCalls = []struct{ rpc, route, body, message string }{
 	{"CardService.EndCardSale", "POST " + crewPath + "/card_sales/none:end", ``, `{"contract":"` + crew + `","sale":"none"}`},
 	{"CardService.ListCardOrders", "GET /v1/card_orders?state=paid", ``, `{"state":"paid"}`},
 	{"CardService.RefundCardOrder", "POST /v1/card_orders/none:refund", ``, `{"order":"none"}`},
+	{"CardService.StopRenewingCardOrder", "POST /v1/card_orders/none:stopRenewing", ``, `{"order":"none"}`},
+	{"CardService.DismissCardOrder", "POST /v1/card_orders/none:dismiss", ``, `{"order":"none"}`},
 	{"CardService.SettleCardOrder", "POST /v1/card_orders/none:settle", ``, `{"order":"none"}`},
 	{"CardService.DisconnectCards", "DELETE /v1/cards?force=true", ``, `{"force":true}`},
 	{"CustomerService.ListCustomers", "GET /v1/customers?order=end", ``, `{"order":"end"}`},

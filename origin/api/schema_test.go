@@ -172,6 +172,8 @@ func TestEveryCallAnswersAsItsSchemaSays(t *testing.T) {
 	cardOrder := "/v1/card_orders/" + w.buy(`{"price":"9 EUR","every":"year"}`)
 	var paid struct{ Sale string }
 	must(t, json.Unmarshal(call("CardService.SettleCardOrder", cardOrder+":settle", "").Bytes, &paid))
+	call("CardService.StopRenewingCardOrder", cardOrder+":stopRenewing", "")
+	call("CardService.DismissCardOrder", cardOrder+":dismiss", "")
 	call("CardService.RefundCardOrder", cardOrder+":refund", "")
 	call("CardService.EndCardSale", crewPath+"/card_sales/"+paid.Sale+":end", "")
 

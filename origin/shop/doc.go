@@ -11,10 +11,11 @@
 //     for each step once. When it is in a block, the pass is in PhaseHeld, and edges admit its holder.
 //  4. Receipt. passes reports each Change. cards reads the order's passes.Status and marks it fulfilled, or unfulfilled
 //     if the pass has failed or is overdue. The lists of orders, holders and customers translate the same status.
-//  5. Renewal. Each invoice that a member pays is another trigger, and leads to passes.Holders.RenewUntil.
-//  6. Refund. settle finds that the money has gone back, calls passes.Orders.StartCancel, and ends the subscription. The
-//     pass goes through PhaseBurning to PhaseCancelled, and edges cut its holder off. If she has resold it, it stays
-//     with its new owner, in PhaseKept.
+//  5. Renewal. Each invoice that a member pays is another trigger. cards/entitlement decides from all of her orders how long
+//     the pass is to be valid, and reconcile calls passes.Checkouts.Renew.
+//  6. Refund. settle finds that the money has gone back. If nothing else covers the pass, reconcile calls
+//     passes.Orders.StartCancel, and it ends the subscription. The pass goes through PhaseBurning to PhaseCancelled, and
+//     edges cut its holder off. If she has resold it, it stays with its new owner, in PhaseKept.
 //
 // A claim link (passes.Orders, passes.Claims) and a gift (passes.Holders) begin at step 3. A sale for coins
 // (passes.Sales) is a contract that mints by itself.

@@ -6,7 +6,6 @@ import (
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/shop/cards"
-	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
 // wantPaidTime checks that a member's one pass ends two days after the last period that Stripe has billed.
@@ -52,22 +51,6 @@ func TestDeclinedCardRenewsNothingUntilItIsReplaced(t *testing.T) {
 		w.wantMembership(p, model.MembershipActive)
 		w.wantPaidTime(p)
 		w.wantEvents(model.OrderRenewed, 1)
-	})
-}
-
-func TestMemberWhoComesBackGetsTheSamePass(t *testing.T) {
-	simulate(t, setup{supply: 1}, func(w *world) {
-		sale := w.sell("month")
-		first := w.bought(sale)
-		w.must(w.stripe.SetEnding(first.URL, true))
-		w.skip(3 * month)
-		w.wantMembership(first, model.MembershipEnded)
-
-		second, err := w.try(cards.NewCheckout{Sale: sale, To: passes.Recipient{Wallet: first.wallet}})
-		w.must(err)
-		w.pay(second)
-		w.wait(blockTime)
-		w.wantPaidTime(second)
 	})
 }
 

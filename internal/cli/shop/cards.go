@@ -22,8 +22,10 @@ func CardsCmd(api *kit.API) *cobra.Command {
 	parent.PersistentFlags().BoolVar(&api.JSON, "json", false, "print JSON")
 	parent.AddCommand(cardsConnectCmd(api), cardsShowCmd(api), cardsDisconnectCmd(api), cardsSalesCmd(api),
 		cardsEndSaleCmd(api), cardsOrdersCmd(api),
-		cardOrderCmd(api, "refund", "Refund an order or a member's last payment, which ends the pass"),
-		cardOrderCmd(api, "settle", "Read an order from Stripe now, and try again to fulfil it"))
+		cardOrderCmd(api, "refund", "refund", "Refund an order or a member's last payment, and end the time that it paid for"),
+		cardOrderCmd(api, "stop-renewing", "stopRenewing", "Stop charging a member, who keeps the time that is paid for"),
+		cardOrderCmd(api, "dismiss", "dismiss", "Note that what an order needs attention for has been dealt with"),
+		cardOrderCmd(api, "settle", "settle", "Read an order from Stripe now, and try again to fulfil it"))
 	return parent
 }
 
@@ -75,7 +77,8 @@ func callCards(cmd *cobra.Command, api *kit.API, method string, in any) error {
 		mode = "live"
 	}
 	return printFacts(api, "account", account["name"], "mode", mode, "webhook", cmp.Or(account["webhook_problem"], any("registered")),
-		"last poll", out["polled_at"], "portal", account["portal_url"], "unfulfilled", out["unfulfilled"], "problem", out["problem"])
+		"last poll", out["polled_at"], "portal", account["portal_url"], "unfulfilled", out["unfulfilled"],
+		"need attention", out["attention"], "problem", out["problem"])
 }
 
 // printFacts prints pairs of a name and a value, except those without a value.
@@ -146,14 +149,15 @@ func cardsEndSaleCmd(api *kit.API) *cobra.Command {
 func cardsOrdersCmd(api *kit.API) *cobra.Command {
 	q := client.Query{Path: "/v1/card_orders", Name: "card_orders", Params: url.Values{}}
 	cmd := &cobra.Command{Use: "orders", Short: "List the orders that were paid by card", Args: cobra.NoArgs,
-		Example: "  streamgate cards orders --state unfulfilled"}
+		Example: "  streamgate cards orders --attention"}
 	cmd.Flags().Var(kit.Param(q.Params, "pass"), "pass", "only those of this `CONTRACT`")
 	cmd.Flags().Var(kit.Param(q.Params, "state"), "state", "only those in this `STATE`: paid, fulfilled, unfulfilled, refunded or disputed")
-	return kit.ListCmdWith(api, cmd, q, "id", "created_at", "amount", "state", "token_id", "detail")
+	cmd.Flags().BoolFunc("attention", "only those that somebody must look at", kit.Param(q.Params, "attention").Set)
+	return kit.ListCmdWith(api, cmd, q, "id", "created_at", "amount", "state", "token_id", "membership.state", "membership.reason", "detail")
 }
 
-func cardOrderCmd(api *kit.API, verb, short string) *cobra.Command {
-	return &cobra.Command{Use: verb + " ORDER", Short: short, Args: cobra.ExactArgs(1), Example: "  streamgate cards " + verb + " card-k3v7…",
+func cardOrderCmd(api *kit.API, name, verb, short string) *cobra.Command {
+	return &cobra.Command{Use: name + " ORDER", Short: short, Args: cobra.ExactArgs(1), Example: "  streamgate cards " + name + " card-k3v7…",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			var out map[string]any
 			if err := api.Call(cmd.Context(), "POST", client.Path("/v1/card_orders/%s:", args[0])+verb, nil, &out); err != nil {
@@ -162,7 +166,7 @@ func cardOrderCmd(api *kit.API, verb, short string) *cobra.Command {
 			if api.JSON {
 				return kit.PrintJSON(api.Out, out)
 			}
-			return kit.PrintTable(api.Out, []map[string]any{out}, []string{"id", "amount", "state", "detail"})
+			return kit.PrintTable(api.Out, []map[string]any{out}, []string{"id", "amount", "state", "membership.state", "membership.paid_until", "detail"})
 		}}
 }
 

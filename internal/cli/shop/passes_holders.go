@@ -110,6 +110,9 @@ func passesRenewCmd(api *kit.API) *cobra.Command {
 				return err
 			}
 			return passCall(cmd.Context(), api, args[0], ":renew", withLasts(in, by), func(out map[string]any) any {
+				if warning, has := out["warning"].(string); has {
+					fmt.Fprintln(api.Err, "warning:", kit.Printable(warning))
+				}
 				return fmt.Sprintf("%s is being renewed until %s", which, out["expires_at"])
 			})
 		}}

@@ -66,10 +66,10 @@ func (s *Handlers) disconnectCards(w http.ResponseWriter, r *http.Request) error
 	return rest.NoContent(w, nil)
 }
 
-// listCardOrders answers GET /v1/card_orders?pass=&state=&token_id=.
+// listCardOrders answers GET /v1/card_orders?pass=&state=&token_id=&attention=.
 func (s *Handlers) listCardOrders(w http.ResponseWriter, r *http.Request) error {
 	query := r.URL.Query()
-	size, token, err := rest.PageQuery(r, "pass", "state", "token_id")
+	size, token, err := rest.PageQuery(r, "pass", "state", "token_id", "attention")
 	pass, bad := rest.OptionalWallet("pass", query.Get("pass"))
 	if err = cmp.Or(err, bad); err != nil {
 		return err
@@ -78,9 +78,14 @@ func (s *Handlers) listCardOrders(w http.ResponseWriter, r *http.Request) error 
 	if !slices.Contains([]cards.State{"", cards.Paid, cards.Fulfilled, cards.Unfulfilled, cards.Refunded, cards.Disputed}, state) {
 		return fault.At("origin/api/shop.listCardOrders", fault.Invalid, "state", "%.20q: want paid, fulfilled, unfulfilled, refunded or disputed", state)
 	}
+	attention, err := strconv.ParseBool(cmp.Or(query.Get("attention"), "false"))
+	if err != nil {
+		return fault.At("origin/api/shop.listCardOrders", fault.Invalid, "attention", "want true or false")
+	}
+
 	var all []cards.Order
 	if s.Cards != nil {
-		all = s.Cards.Orders(cards.Filter{Contract: pass, State: state, Token: query.Get("token_id")})
+		all = s.Cards.Orders(cards.Filter{Contract: pass, State: state, Token: query.Get("token_id"), NeedsAttention: attention})
 	}
 	page, next, err := rest.PageOf(all, size, token, func(o cards.Order) string { return fmt.Sprint(math.MaxInt64-o.CreatedAt.Unix(), o.ID) })
 	if err != nil {
@@ -89,7 +94,7 @@ func (s *Handlers) listCardOrders(w http.ResponseWriter, r *http.Request) error 
 	return rest.SendListWith(w, "card_orders", page, next, map[string]any{"total": len(all)})
 }
 
-// changeCardOrder answers POST /v1/card_orders/{order}:refund and :settle.
+// changeCardOrder answers POST /v1/card_orders/{order}:refund, :settle, :stopRenewing and :dismiss.
 func (s *Handlers) changeCardOrder(change func(*cards.Service, context.Context, string) (cards.Order, error)) rest.Handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
 		if err := s.whoPays(); err != nil {

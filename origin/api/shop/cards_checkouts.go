@@ -60,26 +60,28 @@ func (s *Handlers) readCardSale(w http.ResponseWriter, _ *http.Request, in saleR
 }
 
 type checkoutRequest struct {
-	Sale    string `json:"sale"`
-	Video   string `json:"video"`
-	Earlier string `json:"earlier"`
+	Sale     string `json:"sale"`
+	Video    string `json:"video"`
+	Earlier  string `json:"earlier"`
+	Replaces string `json:"replaces"`
 	recipientBody
 }
 
-// startCheckout answers POST /v1/checkouts {sale, video, earlier} with a recipient as for a claim.
-func (s *Handlers) startCheckout(w http.ResponseWriter, r *http.Request, in checkoutRequest) error {
-	to, err := s.recipientOf(in.recipientBody)
+// startCheckout answers POST /v1/checkouts {sale, video, earlier, replaces} with a recipient as for a claim.
+func (s *Handlers) startCheckout(w http.ResponseWriter, r *http.Request, in checkoutRequest) (err error) {
+	n := cards.NewCheckout{Sale: in.Sale, Earlier: in.Earlier, Replaces: in.Replaces, Client: fairshare.Client(r.RemoteAddr).String()}
+	if len(in.Video) <= rest.MaxID { // it only decides which video is listed first
+		n.Video = model.VideoID(in.Video)
+	}
+
+	if in.Replaces == "" || in.recipientBody != (recipientBody{}) {
+		n.To, err = s.recipientOf(in.recipientBody)
+	}
 	if err != nil {
 		return err
 	}
 
-	video := model.VideoID(in.Video) // it only decides which video is listed first
-	if len(video) > rest.MaxID {
-		video = ""
-	}
-
-	out, err := s.Cards.Checkout(r.Context(),
-		cards.NewCheckout{Sale: in.Sale, To: to, Video: video, Earlier: in.Earlier, Client: fairshare.Client(r.RemoteAddr).String()})
+	out, err := s.Cards.Checkout(r.Context(), n)
 	if err != nil {
 		return err
 	}

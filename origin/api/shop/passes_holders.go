@@ -105,8 +105,12 @@ func (s *Handlers) renewPass(w http.ResponseWriter, r *http.Request, contract mo
 		return err
 	}
 
-	notePass(r, contract, "token_id", strconv.FormatInt(number, 10))
-	return rest.Send(w, http.StatusAccepted, map[string]any{"expires_at": expires})
+	token := strconv.FormatInt(number, 10)
+	notePass(r, contract, "token_id", token)
+	return rest.Send(w, http.StatusAccepted, struct {
+		ExpiresAt time.Time `json:"expires_at"`
+		Warning   string    `json:"warning,omitempty"`
+	}{expires, s.Cards.RenewalWarning(contract, token)})
 }
 
 // renew extends a pass. If the link of its order is unused, a date extends the order instead.
@@ -130,7 +134,7 @@ func (s *Handlers) renew(ctx context.Context, contract model.Address, in renewRe
 	if in.Until.IsZero() {
 		expires, err = s.Passes.Holders.Renew(ctx, contract, number, in.Lasts)
 	} else {
-		expires, _, err = s.Passes.Holders.RenewUntil(ctx, contract, number, in.Until)
+		expires, err = s.Passes.Holders.RenewUntil(ctx, contract, number, in.Until)
 	}
 	return number, expires, err
 }

@@ -104,6 +104,10 @@ func (s *Handlers) AccountRoutes() []rest.Route {
 			Action: "cardOrder.refund"},
 		{Pattern: "POST /v1/card_orders/{order}:settle", Scope: account.VideosWrite, Handle: s.changeCardOrder((*cards.Service).Settle),
 			Action: "cardOrder.settle"},
+		{Pattern: "POST /v1/card_orders/{order}:stopRenewing", Scope: account.PeopleWrite, Handle: s.changeCardOrder((*cards.Service).StopRenewing),
+			Action: "cardOrder.stopRenewing"},
+		{Pattern: "POST /v1/card_orders/{order}:dismiss", Scope: account.PeopleWrite, Handle: s.changeCardOrder((*cards.Service).Dismiss),
+			Action: "cardOrder.dismiss"},
 		// cards_sales.go
 		{Pattern: "GET /v1/passes/{contract}/card_sales", Scope: account.VideosRead, Handle: s.ownCollection(s.listCardSales)},
 		{Pattern: "POST /v1/passes/{contract}/card_sales", Scope: account.VideosWrite, Handle: s.ownCollection(withBody(s.sellByCard)),

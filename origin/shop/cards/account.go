@@ -16,9 +16,6 @@ import (
 	"github.com/streamgate/streamgate/origin/shop/cards/stripe"
 )
 
-// WebhookPath is where Stripe sends its events.
-const WebhookPath = "/v1/cards/webhook"
-
 // Account is what the team may know about the connected Stripe account.
 type Account struct {
 	Name        string    `json:"name,omitempty"`     // these two are empty if the key may not read the account
@@ -34,10 +31,12 @@ type account struct {
 	Account
 	SealedKey           []byte    `json:"sealed_key"`
 	SealedWebhookSecret []byte    `json:"sealed_webhook_secret"`
+	WebhookID           string    `json:"webhook_id,omitempty"`  // release 0.5 does not store it
 	PolledUntil         time.Time `json:"polled_until,omitzero"` // by Stripe's clock
 
 	api           *stripe.Client
 	webhookSecret string
+	isChecked     bool // this process has found its key and its webhook in order
 }
 
 // What the secrets are sealed for.
@@ -107,12 +106,13 @@ func (s *Service) Connect(ctx context.Context, key string, force bool) error {
 		return fault.New(op, fault.Conflict, "buyers cannot return from Stripe until the operator sets origin.public_url")
 	}
 	next := account{Account: Account{Live: live, ConnectedAt: time.Now().UTC().Truncate(time.Second)}, api: stripe.New(s.cfg.APIURL, key, s.cfg.Transport)}
-	if err := next.api.CheckReads(ctx); err != nil {
+	if err := next.api.CheckPermissions(ctx); err != nil {
 		return fault.Wrap(op, err)
 	}
 	s.changing.Lock()
 	defer s.changing.Unlock()
 	if was, err := s.connected(); err == nil {
+		next.WebhookID = was.WebhookID
 		if err := s.handOver(ctx, was, &next, force); err != nil {
 			return fault.Wrap(op, err)
 		}
@@ -120,10 +120,9 @@ func (s *Service) Connect(ctx context.Context, key string, force bool) error {
 	if name, currency, err := next.api.Account(ctx); err == nil { // they are only shown
 		next.Name, next.Currency = name, currency
 	}
-	s.removeWebhook(ctx, next.api) // of an earlier connection, which a restored database has forgotten
-	if next.webhookSecret, err = next.api.AddWebhook(ctx, s.cfg.PublicURL+WebhookPath); err != nil {
-		next.NoWebhook = fault.Public(err)
-	}
+
+	s.replaceWebhook(ctx, &next)
+	next.isChecked = true
 	hasMembers := len(s.selectOrders(func(o order) bool { return o.Every != "" })) > 0
 	if hasMembers && next.PortalURL == "" {
 		if next.PortalURL, err = next.api.AddPortal(ctx); err != nil { // the next checkout of a membership tries again
@@ -131,24 +130,27 @@ func (s *Service) Connect(ctx context.Context, key string, force bool) error {
 		}
 	}
 	next.SealedKey = s.cfg.Secrets.Seal([]byte(key), aboutKey)
-	next.SealedWebhookSecret = s.cfg.Secrets.Seal([]byte(next.webhookSecret), aboutWebhook)
 
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if err := s.put(accountRow, next); err != nil {
 		return err
 	}
-	s.account, s.lastError = &next, ""
+	s.account = &next
+	s.polledAt = time.Time{}
+	delete(s.problems, keyWork)
+	delete(s.problems, pollWork)
 	s.connects++
 	s.pollNow.Wake()
 	s.settler.Wake()
+	s.reconciler.Wake()
 	return nil
 }
 
 // handOver prepares the change from one key to another. Not every key may read its account's id, so it is the same
 // account if the new key can read the newest order that is still under way.
 func (s *Service) handOver(ctx context.Context, was account, next *account, force bool) error {
-	underWay := s.selectOrders(func(o order) bool { return o.State == Unpaid || o.Subscription.charges() })
+	underWay := s.selectOrders(func(o order) bool { return o.State == Unpaid || o.Subscription.Runs() })
 	if len(underWay) > 0 {
 		_, err := next.api.Session(ctx, underWay[0].Session)
 		if err == nil {
@@ -165,7 +167,7 @@ func (s *Service) handOver(ctx context.Context, was account, next *account, forc
 func (s *Service) leave(ctx context.Context, was account, force bool) error {
 	const op = "origin/shop/cards"
 	for _, o := range s.selectOrders(func(o order) bool { return o.State == Unpaid }) {
-		err := s.closeCheckout(ctx, was.api, o)
+		err := s.closeCheckout(ctx, o)
 		if err != nil && !force {
 			return fault.At(op, fault.Conflict, "/force", "a checkout is open, and could not be closed (%s): try again, or force it", fault.Public(err))
 		}
@@ -173,7 +175,7 @@ func (s *Service) leave(ctx context.Context, was account, force bool) error {
 			return err
 		}
 	}
-	members := s.selectOrders(func(o order) bool { return o.Subscription.charges() })
+	members := s.selectOrders(func(o order) bool { return o.Subscription.Runs() })
 	paying := slices.DeleteFunc(slices.Clone(members), func(o order) bool { return o.Test })
 	if len(paying) > 0 && !force {
 		return fault.At(op, fault.Conflict, "/force",
@@ -181,23 +183,12 @@ func (s *Service) leave(ctx context.Context, was account, force bool) error {
 			len(paying))
 	}
 	for _, o := range members {
-		err := s.edit(ctx, o.ID, func(o *order) error {
-			o.Subscription.State = model.MembershipEnded
-			return nil
-		})
-		if err != nil {
+		if err := s.withOrder(ctx, o, s.leaveBehind); err != nil {
 			return err
 		}
 	}
-	s.removeWebhook(ctx, was.api)
+	s.removeWebhooks(ctx, was)
 	return nil
-}
-
-// removeWebhook only logs its error: the key may be revoked already, and Stripe disables an endpoint that keeps failing.
-func (s *Service) removeWebhook(ctx context.Context, api *stripe.Client) {
-	if err := api.RemoveWebhooks(ctx, s.cfg.PublicURL+WebhookPath); err != nil {
-		s.cfg.Log.Warn("webhook at Stripe not removed", zap.Error(err))
-	}
 }
 
 // Disconnect ends all sales, and forgets the key. Buyers keep their passes, whatever becomes of their payments. force is
@@ -223,56 +214,6 @@ func (s *Service) Disconnect(ctx context.Context, force bool) error {
 	if err := s.cfg.Store.Delete([]byte(accountRow)); err != nil {
 		return fault.Wrap(op, err)
 	}
-	s.account, s.lastError = nil, ""
+	s.account = nil
 	return nil
-}
-
-// Status is how selling by card is doing.
-type Status struct {
-	Account     *Account  `json:"account,omitempty"` // nil unless connected
-	PolledAt    time.Time `json:"polled_at,omitzero"`
-	Problem     string    `json:"problem,omitempty"` // of the last call to Stripe
-	Unfulfilled int       `json:"unfulfilled"`       // paid orders without a pass
-	// Behind is for how long news from Stripe has been overdue, or has waited to be applied.
-	Behind time.Duration `json:"-"`
-}
-
-// Status asks neither Stripe nor a provider.
-func (s *Service) Status() Status {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	out := Status{PolledAt: s.polledAt, Problem: s.lastError}
-	for id := range s.pending {
-		if s.orders[id].State == Unfulfilled {
-			out.Unfulfilled++
-		}
-	}
-	if s.account == nil {
-		return out
-	}
-	shown := s.account.Account
-	out.Account = &shown
-	lastNews := slices.MaxFunc([]time.Time{s.polledAt, s.startedAt, shown.ConnectedAt}, time.Time.Compare)
-	out.Behind = max(0, time.Since(lastNews)-s.cfg.PollInterval)
-	for _, t := range s.triggers {
-		out.Behind = max(out.Behind, time.Since(t.since))
-	}
-	return out
-}
-
-// noteResult keeps the error of some work for the studio, and logs it unless it is the same as before.
-func (s *Service) noteResult(ctx context.Context, work string, err error) {
-	if ctx.Err() != nil {
-		return
-	}
-	problem := ""
-	if err != nil {
-		problem = fault.Public(err)
-	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if err != nil && problem != s.lastError {
-		s.cfg.Log.Warn("payments by card delayed", zap.String("step", work), zap.Error(err))
-	}
-	s.lastError = problem
 }

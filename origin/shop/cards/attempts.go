@@ -1,8 +1,6 @@
 package cards
 
 import (
-	"fmt"
-
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )
@@ -21,12 +19,11 @@ type hold struct {
 	contract model.Address
 }
 
-// admit counts a checkout, or fails with TooMany. left is how many more passes could be held, by the supply and the money.
-func (s *Service) admit(client string, t signedOrder, left int) error {
+// countAttempt counts a checkout, or fails with TooMany. left is how many more passes could be held, by the supply and the money.
+func (s *Service) countAttempt(client string, t signedOrder, left int) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if len(s.orders) >= maxOrders {
-		s.lastError = fmt.Sprintf("the limit of %d orders by card is reached", maxOrders)
 		return errPaused
 	}
 

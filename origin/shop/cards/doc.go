@@ -1,9 +1,12 @@
 // Package cards sells passes through the creator's own Stripe account, once or as memberships. It never sees a card.
 //
-// One function, settle, reads the current state of a Checkout Session and makes the pass agree with it. The buyer's
-// return, webhooks and a slow poll only say which session to read, so events may be late, repeated, shuffled or lost.
-// A session's metadata has all that minting its pass needs, so the same holds after a backup is restored.
+// It works in three steps, each of which can be repeated:
 //
-// Minting, renewing and burning are left to origin/shop/passes, and so are the buyer's name, address and wallet. It
-// reports each change of an order, and follow.go notes what that means for its payment.
+//  1. settle reads the current state of a Checkout Session, and stores it. The buyer's return, webhooks and a slow poll
+//     only say which session to read, so events may be late, repeated, shuffled or lost. A session's metadata has all that
+//     minting its pass needs, so the same holds after a backup is restored.
+//  2. Package entitlement decides what a holder should have, from all of her orders (holder.go).
+//  3. reconcile makes her pass and her subscriptions agree with that.
+//
+// Minting, renewing and burning are left to origin/shop/passes, and so are the buyer's name, address and wallet.
 package cards

@@ -1,10 +1,12 @@
 package cards
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/shop/cards/entitlement"
 )
 
 // recently is the time over which new members and cancellations are counted.
@@ -47,7 +49,7 @@ func (s *Service) Figures(contract model.Address) Figures {
 			sold[o.Sale]++
 		}
 		if o.Every != "" {
-			members.add(o, now)
+			members.add(o, s.membershipOf(o), now)
 			out.Members = &members
 		} else if !o.isReversed() {
 			out.Income.add(Money{o.Amount.Amount - o.Refunded, o.Amount.Currency})
@@ -59,30 +61,45 @@ func (s *Service) Figures(contract model.Address) Figures {
 			out.Members = &members
 		}
 	}
-	if len(s.OpenSales(contract)) > 0 {
-		if _, err := s.forSale(contract); err != nil {
-			out.Problem = fault.Public(err)
-		}
-	}
+
+	out.Problem = s.whyNotSelling(contract)
 	return out
 }
 
-func (m *Members) add(o order, now time.Time) {
-	sub := o.Subscription
+func (s *Service) whyNotSelling(contract model.Address) (problem string) {
+	open := s.OpenSales(contract)
+	if _, err := s.forSale(contract); err != nil && len(open) > 0 {
+		return fault.Public(err)
+	}
+
+	for _, sale := range open {
+		problem = cmp.Or(problem, s.problemOf(checkoutWork+sale.ID))
+	}
+	return problem
+}
+
+func (m *Members) add(o order, standing *model.Membership, now time.Time) {
 	// Stripe charges about an hour after a period has ended, so an active member counts in between.
-	if sub.State == model.MembershipActive || (sub.PaidUntil.After(now) && !o.isReversed()) {
+	isActive := standing.State == model.MembershipActive && !o.isReversed()
+	hasTime := o.facts().CoversUntil(now).Add(-entitlement.Grace).After(now)
+	isMember := isActive || hasTime
+	isReplaced := standing.Reason == model.ReasonReplaced
+	if isMember && !isReplaced {
 		m.Count++
 	}
-	if now.Sub(o.PaidAt) < recently {
+
+	changesPlan := o.Replaces != "" && o.PassOrder == o.ID
+	if now.Sub(o.PaidAt) < recently && !changesPlan {
 		m.New++
 	}
-	if now.Sub(sub.CancelledAt) < recently {
+	if now.Sub(o.Subscription.CancelledAt) < recently && !isReplaced {
 		m.Cancellations++
 	}
-	switch sub.State {
-	case model.MembershipPastDue:
+	if standing.State == model.MembershipPastDue && o.Subscription.Status == entitlement.PastDue {
 		m.PastDue++
-	case model.MembershipActive:
+	}
+
+	if isActive && standing.Reason != model.ReasonFree {
 		monthly := o.Price
 		if o.Every == "year" {
 			monthly.Amount = (monthly.Amount + 6) / 12

@@ -25,6 +25,7 @@ const (
 type signedOrder struct {
 	Order     string
 	PassOrder string
+	Replaces  string
 	Sale      string
 	Contract  model.Address
 	Price     Money
@@ -48,6 +49,10 @@ func (s *Service) sign(metadata map[string]string) string {
 		values = append(values, metadata[keyPrefix+key])
 	}
 	return s.mac("session", values)
+}
+
+func (s *Service) signReplaced(order, replaced string) string {
+	return s.mac("replaces", []string{order, replaced})
 }
 
 // metadataOf leaves out empty values, as Stripe does. It is signed, because other shops and other origins may use the
@@ -75,6 +80,11 @@ func (s *Service) metadataOf(t signedOrder) map[string]string {
 		set("credential", p.ID)
 		set("device_bound", strconv.FormatBool(p.DeviceBound))
 	}
+
+	if t.Replaces != "" { // signed by itself, so that release 0.5 accepts the rest
+		set("replaces", t.Replaces)
+		set("replaces_signature", s.signReplaced(t.Order, t.Replaces))
+	}
 	out[keyPrefix+"signature"] = s.sign(out)
 	return out
 }
@@ -94,6 +104,10 @@ func (s *Service) signedOrderOf(metadata map[string]string) (t signedOrder, ours
 	if get("passkey") != "" {
 		_ = t.To.Passkey.Key.UnmarshalText([]byte(get("passkey")))
 		t.To.Passkey.ID, t.To.Passkey.DeviceBound = get("credential"), get("device_bound") != ""
+	}
+
+	if hmac.Equal([]byte(get("replaces_signature")), []byte(s.signReplaced(t.Order, get("replaces")))) {
+		t.Replaces = get("replaces")
 	}
 	return t, true
 }

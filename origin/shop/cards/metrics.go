@@ -11,5 +11,11 @@ func RegisterMetrics(reg prometheus.Registerer, s *Service) {
 		prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: "streamgate_cards_lag_seconds",
 			Help: "How long the poll of Stripe is overdue, or its oldest event has waited."},
 			func() float64 { return s.Status().Behind.Seconds() }),
+		prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: "streamgate_cards_attention_orders",
+			Help: "Orders by card that somebody must look at, including unfulfilled ones."},
+			func() float64 { return float64(s.Status().Attention) }),
+		prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: "streamgate_cards_problems",
+			Help: "Different reasons for which work at Stripe has failed, and not succeeded since."},
+			func() float64 { return float64(s.Status().Problems) }),
 	)
 }

@@ -1,6 +1,7 @@
 package cards
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -12,8 +13,11 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 )
 
-// maxAmount is the most that Stripe charges to a card, in a currency's smallest unit.
-const maxAmount = 99_999_999
+// maxAmount returns the most that Stripe's Checkout takes, in a currency's smallest unit.
+func maxAmount(code string) int64 {
+	larger := map[string]int64{"IDR": 999_999_999_999, "COP": 9_999_999_999, "INR": 999_999_999}
+	return cmp.Or(larger[code], 99_999_999)
+}
 
 // Money is an amount as Stripe counts it. Its text is as in 9.50 EUR or 980 JPY.
 type Money struct {
@@ -92,8 +96,8 @@ func ParsePrice(text string) (Money, error) {
 		err = badPrice(text, "prices in "+m.Currency+" are not supported")
 	case m.Amount == 0:
 		err = badPrice(text, "a free pass needs no card")
-	case m.Amount > maxAmount:
-		err = badPrice(text, "a card can pay at most "+Money{maxAmount, m.Currency}.String())
+	case m.Amount > maxAmount(m.Currency):
+		err = badPrice(text, "a card can pay at most "+Money{maxAmount(m.Currency), m.Currency}.String())
 	}
 	return m, err
 }

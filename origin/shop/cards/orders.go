@@ -1,20 +1,19 @@
 package cards
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
-	"slices"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/shop/cards/entitlement"
 )
 
 // State is how far an order is.
 type State string
 
-// The states of an order. The last two are final.
+// The states of an order.
 const (
 	Unpaid      State = "unpaid"
 	Paid        State = "paid"        // its pass is being minted or renewed
@@ -29,6 +28,7 @@ type order struct {
 	ID string `json:"id"`
 	// PassOrder is the id of its pass's order. That is ID, unless a member has come back.
 	PassOrder string        `json:"pass_order"`
+	Replaces  string        `json:"replaces,omitempty"` // the order whose link its buyer has shown
 	Token     string        `json:"token_id,omitempty"`
 	Sale      string        `json:"sale"`
 	Contract  model.Address `json:"contract"`
@@ -48,51 +48,39 @@ type order struct {
 	Subscription subscription `json:"subscription,omitzero"`
 	// DisputedPayment may be an earlier one of a member.
 	DisputedPayment string `json:"disputed_payment,omitempty"`
+
+	// Release 0.5 drops the rest, so such an order is read from Stripe again.
+	HasFacts bool                `json:"has_facts,omitempty"`
+	Money    entitlement.Payment `json:"money,omitzero"`
+	Troubled []string            `json:"troubled,omitempty"` // its payments with a dispute or a failed refund
+
+	Unapplied   bool                    `json:"unapplied,omitempty"` // its facts have yet to be reconciled
+	NextAt      time.Time               `json:"next_at,omitzero"`    // when it is read again, by Stripe's clock
+	DuplicateOf string                  `json:"duplicate_of,omitempty"`
+	Attention   []entitlement.Attention `json:"attention,omitempty"`
+	Dismissed   []entitlement.Attention `json:"dismissed,omitempty"`
+}
+
+// inferFacts fills in what release 0.5 has stored only as states.
+func (o *order) inferFacts() {
+	o.Money = entitlement.Payment{IsRefunded: o.State == Refunded, IsDisputed: o.State == Disputed, ChargedUntil: o.Subscription.PaidUntil}
+
+	sub := &o.Subscription
+	sub.IsEnding = sub.State == model.MembershipEnding
+	sub.Status = map[model.MembershipState]string{model.MembershipActive: entitlement.Active, model.MembershipEnding: entitlement.Active,
+		model.MembershipPastDue: entitlement.PastDue, model.MembershipEnded: entitlement.Canceled}[sub.State]
 }
 
 func (t signedOrder) order(session string, live bool) order {
 	return order{ID: t.Order, PassOrder: t.PassOrder, Sale: t.Sale, Contract: t.Contract, Price: t.Price, Every: t.Every,
-		Session: session, Test: !live, State: Unpaid, Since: time.Now().UTC()}
+		Replaces: t.Replaces, Session: session, Test: !live, State: Unpaid, Since: time.Now().UTC()}
 }
 
 func (o order) isReversed() bool { return o.State == Refunded || o.State == Disputed }
 
-func (o order) isPending() bool { return o.State != Fulfilled && !o.isReversed() }
+func (o order) isOwed() bool { return o.State == Paid || o.State == Unfulfilled }
 
-// selectOrders returns copies, the newest first.
-func (s *Service) selectOrders(wanted func(order) bool) (out []order) {
-	s.mu.Lock()
-	for _, o := range s.orders {
-		if wanted(o) {
-			out = append(out, o)
-		}
-	}
-	s.mu.Unlock()
-	slices.SortFunc(out, newestFirst)
-	return out
-}
-
-func newestFirst(a, b order) int {
-	return cmp.Or(cmp.Or(b.PaidAt, b.Since).Compare(cmp.Or(a.PaidAt, a.Since)), cmp.Compare(a.ID, b.ID))
-}
-
-// edit changes an order while its session is locked.
-func (s *Service) edit(ctx context.Context, id string, change func(*order) error) error {
-	o, _ := s.orderWith(id)
-	unlock, err := s.lock(ctx, o.Session)
-	if err != nil {
-		return err
-	}
-	defer unlock()
-	o, found := s.orderWith(id)
-	if !found {
-		return nil
-	}
-	if err := change(&o); err != nil {
-		return err
-	}
-	return s.store(o)
-}
+func (o order) isPending() bool { return o.State == Unpaid || o.isOwed() || o.Unapplied }
 
 // tell adds an event about an order. Call it before the change is stored, so that no crash loses it. An order has one
 // event of each type for each invoice.
@@ -106,97 +94,11 @@ func (s *Service) tell(ctx context.Context, what model.EventType, o order) error
 	}
 	raw, _ := json.Marshal(data) // cannot fail
 	e := model.Event{Type: what, Time: time.Now().UTC(), Data: raw, Key: o.ID + "/" + string(what) + "/" + o.Subscription.Invoice}
+	if what == model.OrderRefunded { // a refund can fail, and be repeated
+		e.Key += o.Money.RefundedAt.Format("/20060102150405")
+	}
 	if pass.ID != "" { // an erased wallet stays erased
 		e.Wallet = pass.Wallet
 	}
 	return fault.As("origin/shop/cards.tell", fault.Unavailable, s.cfg.Tell(ctx, e))
-}
-
-// Order is a paid order as the team sees it.
-type Order struct {
-	ID         string            `json:"id"`
-	Sale       string            `json:"sale"`
-	Contract   model.Address     `json:"contract"`
-	Token      string            `json:"token_id,omitempty"`
-	State      State             `json:"state"`
-	Detail     string            `json:"detail,omitempty"`
-	Amount     Money             `json:"amount"`
-	Refunded   Money             `json:"refunded,omitzero"`
-	Payment    string            `json:"stripe_payment,omitempty"`
-	Test       bool              `json:"test,omitempty"`
-	CreatedAt  time.Time         `json:"created_at"`
-	Membership *model.Membership `json:"membership,omitempty"`
-}
-
-func (s *Service) view(o order) Order {
-	out := Order{ID: o.ID, Sale: o.Sale, Contract: o.Contract, Token: o.Token, State: o.State, Detail: o.Detail,
-		Amount: o.Amount, Payment: o.Payment, Test: o.Test, CreatedAt: o.PaidAt, Membership: s.membershipOf(o)}
-	if o.Refunded > 0 {
-		out.Refunded = Money{o.Refunded, o.Amount.Currency}
-	}
-	if later := s.successorOf(o); later != "" {
-		out.Detail = cmp.Or(o.Detail, "the member has joined again, so the pass and later payments belong to order "+later)
-	}
-	return out
-}
-
-// Filter selects orders. A zero field stands for all.
-type Filter struct {
-	Contract model.Address
-	State    State
-	Token    string
-}
-
-// Orders lists paid orders, the newest first.
-func (s *Service) Orders(f Filter) []Order {
-	found := s.selectOrders(func(o order) bool {
-		isOfPass := o.Contract == cmp.Or(f.Contract, o.Contract) && o.Token == cmp.Or(f.Token, o.Token)
-		return isOfPass && o.State != Unpaid && o.State == cmp.Or(f.State, o.State)
-	})
-	out := make([]Order, len(found))
-	for i, o := range found {
-		out[i] = s.view(o)
-	}
-	return out
-}
-
-// Settle reads a paid order from Stripe now, and tries again to fulfil it.
-func (s *Service) Settle(ctx context.Context, id string) (Order, error) {
-	const op = "origin/shop/cards.Settle"
-	o, found := s.orderWith(id)
-	if !found || o.State == Unpaid {
-		return Order{}, fault.New(op, fault.NotFound, "no such order")
-	}
-	if err := s.settle(ctx, o.Session, ""); err != nil {
-		return Order{}, fault.Wrap(op, err)
-	}
-	o, _ = s.orderWith(id)
-	return s.view(o), nil
-}
-
-// Refund gives back the payment of an order, or a member's last one. That ends its pass and its subscription.
-// Repeating it changes nothing.
-func (s *Service) Refund(ctx context.Context, id string) (Order, error) {
-	const op = "origin/shop/cards.Refund"
-	o, err := s.Settle(ctx, id) // a member may have paid again since
-	switch {
-	case err != nil || o.State == Refunded:
-		return o, err
-	case o.State == Disputed:
-		return o, fault.New(op, fault.Conflict, "the payment is disputed, so only Stripe's dashboard can settle it")
-	case o.Payment == "":
-		return o, fault.New(op, fault.Conflict, "no card was charged for this order: cancel it instead")
-	}
-	api, err := s.stripe()
-	if err != nil {
-		return o, err
-	}
-	if err := api.Refund(ctx, o.Payment); err != nil {
-		return o, fault.Wrap(op, err)
-	}
-	// The money is back, so the pass must not wait for the next poll if the read below fails.
-	if err := s.addTriggers(aboutPayment + o.Payment); err != nil {
-		return o, err
-	}
-	return s.Settle(ctx, id)
 }

@@ -5,8 +5,10 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
+	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/origin/shop/cards/stripe"
 )
 
@@ -16,12 +18,30 @@ const pollOverlap = time.Hour
 func (s *Service) pollIfConnected(ctx context.Context) (err error) {
 	if a, notConnected := s.connected(); notConnected == nil {
 		err = s.poll(ctx, a)
-		s.noteResult(ctx, "poll", err)
+		s.noteResult(ctx, pollWork, err)
 	}
 
 	s.hasPolled.Store(true)
 	s.settler.Wake()
+	if err == nil {
+		s.noteResult(ctx, keyWork, s.checkAccount(ctx))
+		s.retryCheckouts(ctx)
+	}
 	return err
+}
+
+var errCatchingUp = fault.New("origin/shop/cards", fault.Unavailable, "the payments since the last poll are still being read")
+
+// knowsAllOrders reports whether the paid orders that a restored database may have forgotten are back.
+func (s *Service) knowsAllOrders() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for about := range s.triggers {
+		if session, isSession := strings.CutPrefix(about, aboutSession); isSession && s.byRef[session] == "" {
+			return false
+		}
+	}
+	return !s.polledAt.IsZero()
 }
 
 // poll takes in the events since the last poll. If Stripe may have forgotten some, it looks at all payments instead.
@@ -43,6 +63,10 @@ func (s *Service) poll(ctx context.Context, a account) error {
 		if err := s.catchUp(ctx, a.api); err != nil {
 			return err
 		}
+	}
+
+	if err := s.settleDue(a.api.Now()); err != nil {
+		return err
 	}
 	if err := s.editAccount(a.api, func(a *account) { a.PolledUntil = until }); err != nil {
 		return err

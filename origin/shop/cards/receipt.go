@@ -2,6 +2,7 @@ package cards
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
@@ -13,6 +14,8 @@ type Receipt struct {
 	State State `json:"state"`
 	// Link is the secret of the pass's link; empty until the pass has arrived, and once the creator has replaced it.
 	Link string `json:"link_secret,omitempty"`
+	// Duplicate is true if another order for the same wallet pays for the same time.
+	Duplicate bool `json:"duplicate,omitempty"`
 }
 
 // Receipt tells the holder of a secret what has become of their checkout. If that is not known to be paid, it asks Stripe,
@@ -23,18 +26,34 @@ func (s *Service) Receipt(ctx context.Context, secret string) (Receipt, error) {
 		return Receipt{}, fault.New("origin/shop/cards.Receipt", fault.NotFound, "no such checkout")
 	}
 	if session, isDue := s.takeRead(id); isDue {
-		s.noteResult(ctx, "checkout", s.settle(ctx, session, "")) // the page asks again
+		_ = s.settle(ctx, session, "") // the page asks again, and the event of the payment reports what lasts
 	}
 	o, found := s.orderWith(id)
 	if !found { // it has expired, or a restored database has yet to hear of it
 		return Receipt{State: Unpaid}, nil
 	}
-	out := Receipt{State: o.State}
+
+	out := Receipt{State: o.State, Duplicate: s.isPaidTwice(o)}
+	if o.PassOrder != o.ID && o.Replaces == "" { // in release 0.5, anybody could pay for a former member's pass
+		return out, nil
+	}
 	// Until then, the link's page would say that a pass has ended, or has failed, and nothing about the payment.
 	if pass, found := s.cfg.Passes.Orders.With(o.Contract, o.PassOrder); found && o.State == Fulfilled && !pass.Replaced {
 		out.Link = pass.Secret
 	}
 	return out, nil
+}
+
+// isPaidTwice is true for both orders, because either may be the one whose buyer is looking.
+func (s *Service) isPaidTwice(o order) bool {
+	h := s.newHolder(o.Contract)
+	h.addPass(o.PassOrder)
+	for _, orders := range h.paid {
+		if slices.ContainsFunc(orders, func(other order) bool { return other.DuplicateOf == o.ID }) {
+			return true
+		}
+	}
+	return o.DuplicateOf != ""
 }
 
 // takeRead reports whether a buyer's request may cause a read. Stripe allows an account only so many in a month.

@@ -121,6 +121,28 @@ func (s *Service) rehearse(ctx context.Context, a account, sale Sale, name strin
 	return a.api.ExpireSession(ctx, session.ID)
 }
 
+// retryCheckouts rehearses the sales whose last checkout has failed, so that their problem ends without another buyer.
+func (s *Service) retryCheckouts(ctx context.Context) {
+	s.mu.Lock()
+	var failing []Sale
+	for work := range s.problems {
+		if id, isCheckout := strings.CutPrefix(work, checkoutWork); isCheckout {
+			failing = append(failing, s.sales[id])
+		}
+	}
+	s.mu.Unlock()
+
+	for _, sale := range failing {
+		a, notConnected := s.connected()
+		c, _ := s.cfg.Passes.Collections.Get(sale.Contract) // it has a sale, so it exists
+		var err error
+		if notConnected == nil && sale.IsOpen() {
+			err = s.rehearse(ctx, a, sale, c.Name)
+		}
+		s.noteResult(ctx, checkoutWork+sale.ID, err)
+	}
+}
+
 // setUpPortal makes sure that the members of a sale can cancel.
 func (s *Service) setUpPortal(ctx context.Context, a account, sale Sale) error {
 	if sale.Every == "" || a.PortalURL != "" {
@@ -159,6 +181,7 @@ func (s *Service) end(sale Sale) error {
 	if !sale.IsOpen() {
 		return nil
 	}
+	s.clearProblem(checkoutWork + sale.ID)
 	sale.EndedAt = time.Now().UTC()
 	return s.storeSale(sale)
 }

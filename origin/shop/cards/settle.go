@@ -3,192 +3,173 @@ package cards
 import (
 	"cmp"
 	"context"
-	"slices"
 	"time"
 
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/shop/cards/entitlement"
 	"github.com/streamgate/streamgate/origin/shop/cards/stripe"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
-// settlement is one run of settle for a session that is paid.
+// settlement is one reading of a session that is paid.
 type settlement struct {
 	*Service
-	api     *stripe.Client
-	session stripe.Session
-	signed  signedOrder
-	was     order // as it was stored
-	order   order
+	api      *stripe.Client
+	session  stripe.Session
+	signed   signedOrder
+	was      order // as it was stored
+	order    order
+	invoiced Money // by a member's last paid invoice, which may be nothing
 }
 
-// settle reads the current state of a session from Stripe, and makes its order, its pass and its subscription agree with
-// that. Every step can be repeated. payment is one whose disputes count too, besides those of the last; it may be empty.
+// settle reads the current state of a session from Stripe, stores it, and has its pass reconciled. payment is one that an
+// event has named; it may be empty.
 func (s *Service) settle(ctx context.Context, session, payment string) error {
-	api, err := s.stripe()
-	if err != nil {
+	o, isOurs, err := s.adopt(ctx, session)
+	if err != nil || !isOurs {
 		return err
 	}
-	unlock, err := s.lock(ctx, session)
+
+	unlock, err := s.lock(ctx, o.PassOrder)
 	if err != nil {
 		return err
 	}
 	defer unlock()
 
-	current, err := api.Session(ctx, session)
-	if fault.KindOf(err) == fault.NotFound { // it belongs to an account that was connected earlier
-		return cmp.Or(s.abandon(session), err)
-	}
-	if err != nil {
+	if err := s.read(ctx, o.ID, payment); err != nil {
 		return err
 	}
-	if current.IsExpired() {
-		return s.abandon(session)
+	s.reconcileSoon(o.ID)
+	return nil
+}
+
+// adopt returns the order of a session. It stores a paid one that a restored database has forgotten.
+func (s *Service) adopt(ctx context.Context, session string) (_ order, isOurs bool, _ error) {
+	if o, known := s.orderOfSession(session); known {
+		return o, true, nil
 	}
-	t, ours := s.signedOrderOf(current.Metadata)
-	was, known := s.orderOfSession(session)
+
+	api, err := s.stripe()
+	if err != nil {
+		return order{}, false, err
+	}
+	current, err := api.Session(ctx, session)
+	t, isSigned := s.signedOrderOf(current.Metadata)
+	if err != nil || !isSigned || !current.IsPaid() {
+		return order{}, false, err
+	}
+
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	o, exists := s.orders[t.Order]
+	if !exists {
+		o = t.order(session, current.Live)
+		return o, true, s.write(o)
+	}
+	if o.Session != session {
+		s.cfg.Log.Warn("paid session ignored, because it copies an order", zap.String("order", t.Order), zap.String("subject", session))
+	}
+	return o, o.Session == session, nil
+}
+
+// read stores what Stripe says about an order. Its pass must be locked.
+func (s *Service) read(ctx context.Context, id, payment string) error {
+	api, err := s.stripe()
+	was, found := s.orderWith(id)
+	if err != nil || !found {
+		return err
+	}
+
+	session, err := api.Session(ctx, was.Session)
 	switch {
-	case !current.IsPaid(), !ours && !known:
+	case fault.KindOf(err) == fault.NotFound:
+		return s.leaveBehind(was)
+	case err != nil:
+		return err
+	case session.IsExpired():
+		return s.abandon(was.Session)
+	case !session.IsPaid():
 		return nil
-	case !known:
-		if _, isCopy := s.orderWith(t.Order); isCopy { // another session with the metadata of ours
-			s.cfg.Log.Warn("paid session ignored, because it copies an order", zap.String("order", t.Order), zap.String("subject", session))
-			return nil
-		}
-		was = t.order(session, current.Live)
 	}
-	st := settlement{Service: s, api: api, session: current, signed: t, was: was, order: was}
+
+	st := settlement{Service: s, api: api, session: session, was: was, order: was}
+	st.signed, _ = s.signedOrderOf(session.Metadata) // the seller may have changed it
 	return st.run(ctx, payment)
 }
 
-func (s *Service) orderOfSession(session string) (_ order, found bool) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	o, found := s.orders[s.byRef[session]]
-	return o, found
+// leaveBehind stops following an order of an account that was connected earlier. Its pass must be locked.
+func (s *Service) leaveBehind(o order) error {
+	if o.State == Unpaid {
+		return s.abandon(o.Session)
+	}
+
+	if o.Subscription.Runs() {
+		o.Subscription.Status = entitlement.Canceled
+		o.Subscription.State = model.MembershipEnded
+	}
+	o.HasFacts = true
+	o.Unapplied = true
+	return s.store(o)
 }
 
 func (st *settlement) run(ctx context.Context, payment string) error {
 	o := &st.order
-	charge, err := st.readLastPayment(ctx)
-	if err != nil {
+	o.PaidAt = st.session.Created.UTC()
+	o.Replaces = cmp.Or(o.Replaces, st.signed.Replaces) // release 0.5 drops it from the order
+	o.HasFacts = true
+	o.Unapplied = true
+	if err := st.readMoney(ctx, payment); err != nil {
 		return err
 	}
-	reversal, err := st.readReversal(ctx, charge, payment)
-	if err != nil {
-		return err
-	}
-	switch {
-	case o.State == Disputed && reversal == "":
-		o.Detail = "the dispute is over and the money is back, so the customer needs a new link"
-	case o.isReversed():
-	case reversal != "":
-		err = st.reverse(reversal)
-	default:
-		err = st.fulfil()
-	}
-	if err != nil {
+
+	st.noteState()
+	if err := st.enterPass(); err != nil {
 		return err
 	}
 	st.cfg.Passes.Checkouts.Release(o.Contract, o.ID)
 	pass, _ := st.cfg.Passes.Orders.With(o.Contract, o.PassOrder)
 	o.Token = pass.Token
-	for _, what := range st.news() {
-		if err := st.tell(ctx, what, *o); err != nil {
-			return err
-		}
-	}
-	if err := st.store(*o); err != nil {
+
+	if err := st.tellNews(ctx); err != nil {
 		return err
 	}
-	return st.stopChargingIfLost(ctx)
+	return st.store(*o)
 }
 
-// readLastPayment notes the payment of a session, or the last one of its subscription, and returns its charge.
-func (st *settlement) readLastPayment(ctx context.Context) (charge stripe.Charge, err error) {
-	o, session := &st.order, st.session
-	o.PaidAt = session.Created.UTC()
-	if o.Every == "" {
-		o.Payment, o.Amount, charge = session.Payment.ID, moneyOf(session.Total, session.Currency), session.Payment.Value.Charge.Value
-	} else if err = st.readInvoices(ctx); err == nil && o.Payment != "" {
-		charge, err = st.api.ChargeOf(ctx, o.Payment)
-	}
-	o.Refunded = charge.AmountRefunded
-	return charge, err
+func (st *settlement) isRenewed() bool {
+	return st.order.Subscription.PaidUntil.After(st.was.Subscription.PaidUntil)
 }
 
-// readReversal returns Refunded or Disputed if the money has gone back, and otherwise nothing.
-func (st *settlement) readReversal(ctx context.Context, last stripe.Charge, other string) (State, error) {
-	var payments []string
-	if last.Disputed {
-		payments = append(payments, st.order.Payment)
-	}
-	if other != "" && other != st.order.Payment {
-		payments = append(payments, other)
-	}
-	if earlier := st.order.DisputedPayment; earlier != "" && !slices.Contains(payments, earlier) {
-		payments = append(payments, earlier)
-	}
-	for _, payment := range payments {
-		disputes, err := st.api.DisputesOf(ctx, payment)
-		if err != nil {
-			return "", err
-		}
-		if slices.ContainsFunc(disputes, stripe.Dispute.TakesMoney) {
-			st.order.DisputedPayment = payment
-			return Disputed, nil
-		}
-	}
-	if last.Refunded {
-		return Refunded, nil
-	}
-	return "", nil
-}
-
-// reverse ends the pass of an order, unless a later membership has taken it over.
-func (st *settlement) reverse(to State) error {
+// noteState says where the money is. reconcile takes a paid order from there.
+func (st *settlement) noteState() {
 	o := &st.order
-	o.State, o.Detail = to, ""
-	if st.successorOf(*o) != "" {
-		return nil
+	switch {
+	case o.Money.IsDisputed:
+		o.State, o.Detail = Disputed, ""
+	case o.Money.IsRefunded:
+		o.State, o.Detail = Refunded, ""
+	case o.State == Unpaid || o.isReversed() || st.isRenewed():
+		o.owe()
+	case o.State == Unfulfilled:
+		o.Subscription.RenewedUntil = time.Time{} // so that a renewal that has failed is asked for again
 	}
-
-	// The burn takes a block or more, and this order is locked meanwhile, so do not wait.
-	err := st.cfg.Passes.Orders.StartCancel(o.Contract, o.PassOrder)
-	if fault.KindOf(err) == fault.NotFound { // a restored database may lack the collection
-		o.Detail = "its pass could not be taken back: " + fault.Public(err)
-		return nil
-	}
-	return err
 }
 
-// fulfil has the pass minted, if it is owed. follow sees it through, and renews it.
-func (st *settlement) fulfil() error {
-	o, t := &st.order, st.signed
-	if o.State == Unpaid || o.Subscription.PaidUntil.After(st.was.Subscription.PaidUntil) {
-		o.State, o.Detail, o.Since = Paid, "", time.Now().UTC()
-	}
-	if o.State == Fulfilled {
+// enterPass tells package passes whom a paid order is for, which only its session says. That has the pass minted.
+func (st *settlement) enterPass() error {
+	o := &st.order
+	if !o.isOwed() {
 		return nil
 	}
-	o.Subscription.RenewedUntil = time.Time{} // so that a renewal that has failed is asked for again
-	st.followSoon(o.ID)
-
 	pass, exists := st.cfg.Passes.Orders.With(o.Contract, o.PassOrder)
 	if exists && pass.Phase != passes.PhaseNotMinted {
 		return st.sendLink(pass)
 	}
-	c, err := st.cfg.Passes.Collections.Get(o.Contract)
-	if err == nil && t.Order == "" && !exists {
-		err = fault.New("origin/shop/cards", fault.Conflict, "the checkout's metadata was changed at Stripe, so its recipient is unknown")
-	}
-	if err = cmp.Or(err, st.checkMode(st.session.Live, c.Chain)); err == nil {
-		buyer := st.session.Customer
-		n := passes.NewOrder{ID: o.PassOrder, Name: buyer.Name, Email: buyer.Email, Lasts: t.Lasts, PaidUntil: o.Subscription.validUntil()}
-		pass, err = st.cfg.Passes.Checkouts.Fulfil(o.Contract, passes.Paid{NewOrder: n, To: t.To, NoResale: t.NoResale})
-	}
+
+	pass, err := st.askForMinting(exists)
 	switch kind := fault.KindOf(err); {
 	case err == nil:
 		return st.sendLink(pass)
@@ -197,6 +178,27 @@ func (st *settlement) fulfil() error {
 		return nil
 	}
 	return err
+}
+
+func (st *settlement) askForMinting(isRetry bool) (passes.Order, error) {
+	o, t := st.order, st.signed
+	c, err := st.cfg.Passes.Collections.Get(o.Contract)
+	if err != nil {
+		return passes.Order{}, err
+	}
+	if t.Order == "" && !isRetry {
+		return passes.Order{}, fault.New("origin/shop/cards", fault.Conflict, "the checkout's metadata was changed at Stripe, so its recipient is unknown")
+	}
+	if err := st.checkMode(st.session.Live, c.Chain); err != nil {
+		return passes.Order{}, err
+	}
+
+	buyer := st.session.Customer
+	n := passes.NewOrder{ID: o.PassOrder, Name: buyer.Name, Email: buyer.Email, Lasts: t.Lasts}
+	if o.Every != "" {
+		n.PaidUntil = o.facts().CoversUntil(st.api.Now())
+	}
+	return st.cfg.Passes.Checkouts.Fulfil(o.Contract, passes.Paid{NewOrder: n, To: t.To, NoResale: t.NoResale})
 }
 
 // sendLink emails the link of a new order. A full outbox must not hold up the order; the buyer can ask for the link.
@@ -213,17 +215,20 @@ func (st *settlement) sendLink(pass passes.Order) error {
 	return err
 }
 
-// news returns the events for what has changed.
-func (st *settlement) news() (out []model.EventType) {
-	was, now := st.was, st.order
-	if was.State == Unpaid {
-		out = append(out, model.OrderPaid)
-	} else if now.Subscription.PaidUntil.After(was.Subscription.PaidUntil) {
-		out = append(out, model.OrderRenewed)
+// tellNews adds the events for what has changed.
+func (st *settlement) tellNews(ctx context.Context) (err error) {
+	if st.was.State == Unpaid {
+		err = st.tell(ctx, model.OrderPaid, st.order)
+	} else if st.isRenewed() {
+		renewal := st.order
+		renewal.Amount = st.invoiced
+		err = st.tell(ctx, model.OrderRenewed, renewal)
 	}
-	what, isNews := map[State]model.EventType{Refunded: model.OrderRefunded, Disputed: model.OrderDisputed, Unfulfilled: model.OrderUnfulfilled}[now.State]
-	if isNews && now.State != was.State {
-		out = append(out, what)
+
+	events := map[State]model.EventType{Refunded: model.OrderRefunded, Disputed: model.OrderDisputed, Unfulfilled: model.OrderUnfulfilled}
+	what, isNews := events[st.order.State]
+	if err != nil || !isNews || st.order.State == st.was.State {
+		return err
 	}
-	return out
+	return st.tell(ctx, what, st.order)
 }

@@ -129,7 +129,7 @@ func (s *Service) triggerTasks(yield func(due.Task[string]) bool) {
 
 func (s *Service) runTrigger(ctx context.Context, about string, version int) due.Result {
 	err := s.finishTrigger(about, version, s.settleAbout(ctx, about))
-	s.noteResult(ctx, "settle", fault.Wrap("origin/shop/cards.settle "+about, err))
+	s.noteResult(ctx, about, err)
 
 	if err == nil {
 		s.failures.Store(0)

@@ -61,17 +61,22 @@ func (o *Outbox) Remind(ctx context.Context, of Endings) error {
 
 func (o *Outbox) needsNoReminder(p passes.Purchase) bool {
 	m := o.cfg.Membership(p.Order)
-	return p.Withheld || p.IsCancelled() || p.Renewing || (m != nil && m.State == model.MembershipActive)
+	if p.Withheld || p.IsCancelled() || p.Renewing {
+		return true
+	}
+	return m != nil && (m.State == model.MembershipActive || m.Reason == model.ReasonReplaced)
 }
 
 func (l *letter) writeReminder(p passes.Purchase, endsAt time.Time, m *model.Membership) {
 	l.subject = "Your pass ends soon: " + p.PassName
 	l.add("Your pass “%s” ends on %s.", p.PassName, endsAt.UTC().Format("2 January 2006 at 15:04 UTC"))
 	switch {
-	case m != nil && m.State == model.MembershipPastDue && m.PortalURL != "":
+	case m != nil && m.Reason != model.ReasonPaymentFailed && m.InvoiceURL != "":
+		l.add("An invoice is waiting for you. To keep watching, pay or confirm it:\n%s", m.InvoiceURL)
+	case m != nil && m.State == model.MembershipPastDue && m.Reason == model.ReasonPaymentFailed && m.PortalURL != "":
 		l.add("Your last payment failed. To keep watching, update your card:\n%s", m.PortalURL)
 	case m != nil && m.State == model.MembershipEnding && m.PortalURL != "":
-		l.add("You have cancelled your membership, and will not be charged again. If you change your mind, you can continue it here:\n%s", m.PortalURL)
+		l.add("Your membership is cancelled, and you will not be charged again. If you change your mind, you can continue it here:\n%s", m.PortalURL)
 	case m == nil:
 		l.add("If you have a subscription for it with one of our shops, there is nothing to do.")
 	}

@@ -20,15 +20,17 @@ func (e endings) Endings(context.Context, time.Duration, time.Duration) ([]passe
 
 func TestAMemberGetsOneReminderForEachEndUnlessThePassRenewsItself(t *testing.T) {
 	o := open(t, 100)
-	states := map[string]model.MembershipState{"renews": model.MembershipActive, "failed": model.MembershipPastDue, "left": model.MembershipEnding}
-	o.cfg.Membership = func(order passes.Order) *model.Membership {
-		if state, byCard := states[order.ID]; byCard {
-			return &model.Membership{State: state, PortalURL: "https://portal.example"}
-		}
-		return nil
+	const portal = "https://portal.example"
+	memberships := map[string]*model.Membership{
+		"renews":   {State: model.MembershipActive, PortalURL: portal},
+		"failed":   {State: model.MembershipPastDue, Reason: model.ReasonPaymentFailed, PortalURL: portal},
+		"left":     {State: model.MembershipEnding, PortalURL: portal},
+		"upgraded": {State: model.MembershipEnding, Reason: model.ReasonReplaced, PortalURL: portal},
 	}
+	o.cfg.Membership = func(order passes.Order) *model.Membership { return memberships[order.ID] }
+
 	var soon endings
-	for _, id := range []string{"renews", "failed", "left", "listed"} {
+	for _, id := range []string{"renews", "failed", "left", "listed", "upgraded"} {
 		number, err := strconv.ParseInt(o.order(id, id+"@yard.example").Token, 10, 64)
 		must(t, err)
 		soon = append(soon, passes.Ending{Order: passes.OrderRef{Contract: course, Number: number}, At: o.now.Add(96 * time.Hour)})

@@ -33,6 +33,8 @@ type history struct {
 	MovedTo   model.Wallet   `json:"moved_to,omitzero"`
 	Former    []model.Wallet `json:"former,omitempty"` // the last maxChanges values of MovedTo, for erasures
 	Passkey   passkey.Key    `json:"passkey,omitzero"` // of its owner
+	// GivenUntil is the latest expiry that the team has asked for. A refund by card does not take that time.
+	GivenUntil time.Time `json:"given_until,omitzero"`
 }
 
 // change is a renewal, or a burn that a second minting may follow. It is stored as a storedChange.

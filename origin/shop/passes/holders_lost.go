@@ -31,22 +31,28 @@ func (s Holders) Lost(ctx context.Context, contract model.Address, ids ...string
 	s.mu.Unlock()
 
 	err = w.c.readEach(ctx, inWallets, func(p *pass, st model.PassState, at model.BlockRef) error {
-		isGone, err := w.isGone(ctx, p, st, at)
-		if err != nil || !isGone {
-			return err
-		}
-
-		s.mu.Lock()
-		defer s.mu.Unlock()
-		if w.outdated() {
-			return errOutdated
-		}
-		if hasChanged := w.c.passes[p.Number].last().Seq != p.last().Seq; !hasChanged {
+		isLost, err := w.isLost(ctx, p, st, at)
+		if isLost {
 			lost = append(lost, idOf[p.Number])
 		}
-		return nil
+		return err
 	})
 	return lost, fault.Wrap("origin/shop/passes.Lost", err)
+}
+
+// isLost is isGone for the copy of a pass that the origin may have moved while it was read.
+func (w work) isLost(ctx context.Context, p *pass, st model.PassState, at model.BlockRef) (bool, error) {
+	isGone, err := w.isGone(ctx, p, st, at)
+	if err != nil || !isGone {
+		return false, err
+	}
+
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.outdated() {
+		return false, errOutdated
+	}
+	return w.c.passes[p.Number].last().Seq == p.last().Seq, nil
 }
 
 // isAtRest reports whether the pass is minted, and has nothing under way.

@@ -31,17 +31,32 @@ func (s Holders) Renew(ctx context.Context, contract model.Address, number, seco
 			return nil, fault.At(op, fault.Invalid, "/lasts_seconds", "say how long to extend the pass")
 		}
 		until = from.Add(time.Duration(seconds) * time.Second)
-		return p.with(change{Kind: renewal, Expires: until})
+		return p.giving(until).with(change{Kind: renewal, Expires: until})
 	})
 	return until, fault.Wrap(op, err)
 }
 
 // RenewUntil begins to extend a pass to a time, unless it is valid that long already. So repeating it changes nothing. It
-// returns the expiry that the pass has or will have, and whether a renewal has begun.
-func (s Holders) RenewUntil(ctx context.Context, contract model.Address, number int64, until time.Time) (_ time.Time, began bool, _ error) {
+// returns the expiry that the pass has or will have.
+func (s Holders) RenewUntil(ctx context.Context, contract model.Address, number int64, until time.Time) (time.Time, error) {
+	expires, _, err := s.renewUntil(ctx, contract, number, until, false)
+	return expires, err
+}
+
+// Renew is Holders.RenewUntil for time that a card has paid for. It reports whether a renewal has begun.
+func (s Checkouts) Renew(ctx context.Context, contract model.Address, number int64, until time.Time) (began bool, err error) {
+	_, began, err = Holders(s).renewUntil(ctx, contract, number, until, true)
+	return began, err
+}
+
+func (s Holders) renewUntil(ctx context.Context, contract model.Address, number int64, until time.Time, byCard bool) (_ time.Time, began bool, _ error) {
 	const op = "origin/shop/passes.RenewUntil"
 	expires := until.UTC().Truncate(time.Second)
 	err := s.request(ctx, contract, number, func(_ *collection, p *pass, st model.PassState, now time.Time) (*pass, error) {
+		if !byCard {
+			p = p.giving(expires)
+		}
+
 		from, err := p.renewableFrom(st, now)
 		switch {
 		case err != nil:
@@ -59,6 +74,12 @@ func (s Holders) RenewUntil(ctx context.Context, contract model.Address, number 
 		return p, nil
 	})
 	return expires, began, fault.Wrap(op, err)
+}
+
+// giving returns a copy of the pass that the team wants valid until a time.
+func (p pass) giving(until time.Time) *pass {
+	p.GivenUntil = later(p.GivenUntil, until)
+	return &p
 }
 
 // renewableFrom returns the time from which a renewal counts, or why the pass cannot be renewed.
@@ -168,5 +189,5 @@ func (c *collection) renewedByList(r Renewal, st model.PassState, now time.Time)
 	default:
 		until = from.Add(time.Duration(c.Lasts) * time.Second)
 	}
-	return p.with(change{Kind: renewal, Expires: until, ByList: true})
+	return p.giving(until).with(change{Kind: renewal, Expires: until, ByList: true})
 }

@@ -225,20 +225,6 @@ func (s Orders) With(contract model.Address, id string) (_ Order, found bool) {
 	return c.view(o), true
 }
 
-// In returns the orders whose passes the origin has put into a wallet, or is about to, except cancelled ones.
-func (s Orders) In(contract model.Address, w model.Wallet) (out []Order) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-
-	c := s.orEmpty(contract)
-	for _, p := range c.passesIn(w) {
-		if p.order != nil && !c.isCancelled(p.order) {
-			out = append(out, c.view(p.order))
-		}
-	}
-	return out
-}
-
 // ExtendUnclaimed moves the end of an order's paid period to a later time, if its link is unused, and returns its token id
 // and that end. It returns zeros for any other order.
 func (s Orders) ExtendUnclaimed(contract model.Address, id string, until time.Time) (number int64, end time.Time, err error) {

@@ -120,8 +120,7 @@ func TestCardsAReturningMembersNewOrderNamesHerPass(t *testing.T) {
 	w.skip(40 * day)
 	w.awaitMembership(first, model.MembershipEnded)
 
-	second, err := w.buy(sale, first.account)
-	w.must(err)
+	second := w.buyAgain(sale, first)
 	w.awaitCardOrder(second, "fulfilled")
 	expires := w.awaitPaidTime(second, pass)
 	if earlier := w.awaitCardOrder(first, "fulfilled"); !strings.Contains(earlier.Detail, second.id()) {

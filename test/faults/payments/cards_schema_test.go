@@ -56,7 +56,7 @@ func (w *cardWorld) startStripeMock() (base string) {
 	w.must(err)
 	w.t.Cleanup(mock.Kill)
 	wait.Eventually(w.t, "stripe-mock answers", func(ctx context.Context) error {
-		return stripe.New("http://"+plain, "sk_test_123", nil).CheckReads(ctx)
+		return stripe.New("http://"+plain, "sk_test_123", nil).CheckPermissions(ctx)
 	})
 	return "http://" + plain
 }

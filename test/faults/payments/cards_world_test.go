@@ -187,8 +187,22 @@ func (w *cardWorld) tryCheckout(sale string, to account, earlier string) (purcha
 
 // buy pays for a checkout, and closes the tab.
 func (w *cardWorld) buy(sale string, to account) (purchase, error) {
+	return w.buyWithLink(sale, to, "")
+}
+
+// buyAgain is buy with the link of an earlier purchase.
+func (w *cardWorld) buyAgain(sale string, earlier purchase) purchase {
+	w.t.Helper()
+	r, err := w.receiptOf(earlier.Secret)
+	w.must(err)
+	p, err := w.buyWithLink(sale, earlier.account, r.Link)
+	w.must(err)
+	return p
+}
+
+func (w *cardWorld) buyWithLink(sale string, to account, link string) (purchase, error) {
 	p := purchase{account: to}
-	if err := w.insist("/v1/checkouts", map[string]string{"sale": sale, "wallet": to.address.Hex()}, &p); err != nil {
+	if err := w.insist("/v1/checkouts", map[string]string{"sale": sale, "wallet": to.address.Hex(), "replaces": link}, &p); err != nil {
 		return p, err
 	}
 	return p, w.stripe.Pay(p.URL, fakestripe.Buyer{Name: "Zoë", Email: fmt.Sprintf("buyer%d@yard.example", w.buyers.Add(1))})

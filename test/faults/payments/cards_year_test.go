@@ -97,7 +97,7 @@ func (y *year) live(today int) {
 			y.wantRefusal(err, fault.Conflict, "is a member already")
 			y.does("new card", y.stripe.SetDeclines(m.URL, false))
 		case status == "canceled" && luck < 40 && paidUntil.Before(y.stripe.Now()):
-			y.join(m)
+			m.purchase = y.buyAgain(m.sale, m.purchase)
 			y.does("came back", nil)
 		case status == "canceled":
 		case luck < 5:

@@ -157,7 +157,7 @@ export interface paths {
         get: operations["getCards"];
         /**
          * Connect a Stripe account, or replace its key
-         * @description The origin checks the key, and registers its webhook at Stripe.
+         * @description The origin checks the permissions of the key, and registers its webhook at Stripe.
          */
         put: operations["connectCards"];
         post?: never;
@@ -232,7 +232,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Refund an order, or a member's last payment. That ends the pass and the subscription */
+        /** Refund an order, or a member's last payment. That ends its subscription, and its pass unless another order pays for that */
         post: operations["refundCardOrder"];
         delete?: never;
         options?: never;
@@ -251,6 +251,43 @@ export interface paths {
         put?: never;
         /** Read an order from Stripe now, and try again to fulfil it */
         post: operations["settleCardOrder"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/card_orders/{order}:stopRenewing": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Stop charging a member, who keeps the time that is paid for
+         * @description The subscription ends with its period, or at once if an invoice is unpaid.
+         */
+        post: operations["stopRenewingCardOrder"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/card_orders/{order}:dismiss": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Note that what an order needs attention for has been dealt with */
+        post: operations["dismissCardOrder"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3993,12 +4030,14 @@ export interface components {
              * @description When Stripe was last asked for its events.
              */
             polled_at?: string;
-            /** @description Why the last call to Stripe failed. */
+            /** @description Why work has failed that has not succeeded since: up to three reasons. */
             problem?: string;
             /** @description How many paid orders have no pass. */
             unfulfilled: number;
             /** @description Something else answers for Stripe, as in the demo. */
             stand_in?: boolean;
+            /** @description How many orders need attention, including the unfulfilled ones. */
+            attention?: number;
         };
         /** @description The account that gets the money. */
         StripeAccount: {
@@ -4073,6 +4112,12 @@ export interface components {
             /** Format: date-time */
             created_at: string;
             membership?: components["schemas"]["Membership"];
+            /** @description The membership from which its buyer has changed plans, or come back. */
+            replaces?: string;
+            /** @description An order for the same wallet that pays for the same time. */
+            duplicate_of?: string;
+            /** @description Why somebody must look at it; detail says what to do. More kinds may be added to these: unfulfilled, duplicate, refund_failed, dispute_won, paid_without_pass, invoice_delayed, ended_early, renewed_by_hand, unknown_state. */
+            attention?: string;
         };
         /** @description The payments that renew a pass. */
         Membership: {
@@ -4081,16 +4126,20 @@ export interface components {
              * @enum {string}
              */
             state: "active" | "past_due" | "ending" | "ended";
-            /** @description Before any discount. */
+            /** @description Before any discount. Another interval at Stripe is converted to a month or a year. */
             price: string;
             /** @enum {string} */
             every: "month" | "year";
             /**
              * Format: date-time
-             * @description The end of the last paid period. The pass is valid for two more days.
+             * @description The end of the last paid or free period. The pass is valid for two more days.
              */
             paid_until: string;
             portal_url?: string;
+            /** @description Missing while it is paid as agreed. More reasons may be added to these: trial, free_period, invoice_delayed, invoice_open, payment_failed, confirmation_needed, unpaid, paused, replaced, unknown. */
+            reason?: string;
+            /** @description Where an open invoice is paid or confirmed. Only the member gets it. */
+            invoice_url?: string;
         };
         /** @description All sales, newest first. With a live key, the figures leave out test orders. */
         ListCardSalesResponse: {
@@ -5495,6 +5544,8 @@ export interface components {
         RenewPassResponse: {
             /** Format: date-time */
             expires_at: string;
+            /** @description Set if the holder is a paying member, who gains nothing from it. */
+            warning?: string;
         };
         /** @description The pass is being taken back. */
         TakeBackPassResponse: Record<string, unknown>;
@@ -7768,6 +7819,8 @@ export interface operations {
                 page_size?: components["schemas"]["PageSize"];
                 page_token?: components["schemas"]["PageToken"];
                 fields?: components["schemas"]["Fields"];
+                /** @description Only those that need attention. */
+                attention?: boolean;
             };
             header?: never;
             path?: never;
@@ -7814,6 +7867,58 @@ export interface operations {
         };
     };
     settleCardOrder: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                order: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description An order that was paid by card. Its buyer is in the claim link with its token id. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CardOrder"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    stopRenewingCardOrder: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                order: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description An order that was paid by card. Its buyer is in the claim link with its token id. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CardOrder"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    dismissCardOrder: {
         parameters: {
             query?: never;
             header?: {

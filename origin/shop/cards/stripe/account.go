@@ -3,6 +3,7 @@ package stripe
 import (
 	"cmp"
 	"context"
+	"errors"
 	"net/http"
 	"net/url"
 	"regexp"
@@ -25,12 +26,50 @@ func CheckKey(key string) (live bool, err error) {
 	return parts[1] == "live", nil
 }
 
-// CheckReads fails unless the key may read all that following a payment needs.
-func (c *Client) CheckReads(ctx context.Context) error {
-	for _, kind := range []string{"checkout/sessions", "events", "payment_intents", "charges", "disputes", "subscriptions", "invoices"} {
-		if err := c.call(ctx, http.MethodGet, "/v1/"+kind, url.Values{"limit": {"1"}}, nil); err != nil {
+// permission is named as in Stripe's dashboard, and has a request that needs it and changes nothing.
+type permission struct {
+	name, method, path string
+	form               url.Values
+}
+
+// permissions asks for writes with an id that does not exist. Stripe checks the key before it looks for that.
+func permissions() []permission {
+	const none = "streamgate_permission_check"
+	one := url.Values{"limit": {"1"}}
+	return []permission{
+		{"read Checkout Sessions", http.MethodGet, sessions, one},
+		{"read Events", http.MethodGet, "/v1/events", one},
+		{"read PaymentIntents", http.MethodGet, "/v1/payment_intents", one},
+		{"read Charges and Refunds", http.MethodGet, "/v1/charges", one},
+		{"read Disputes", http.MethodGet, "/v1/disputes", one},
+		{"read Subscriptions", http.MethodGet, "/v1/subscriptions", one},
+		{"read Invoices", http.MethodGet, "/v1/invoices", one},
+		{"write Checkout Sessions", http.MethodPost, sessions + "/cs_" + none + "/expire", nil},
+		{"write Charges and Refunds", http.MethodPost, "/v1/refunds", url.Values{"payment_intent": {"pi_" + none}}},
+		{"write Subscriptions", http.MethodPost, subscriptions + "sub_" + none, nil},
+		{"write Customer portal", http.MethodPost, "/v1/billing_portal/configurations/bpc_" + none, nil},
+	}
+}
+
+// CheckPermissions names all that selling needs and the key may not do. It leaves out webhooks, which only save time.
+func (c *Client) CheckPermissions(ctx context.Context) error {
+	var missing []string
+	for _, p := range permissions() {
+		err := c.call(ctx, p.method, p.path, p.form, nil)
+		r, isRefused := errors.AsType[*refusal](err)
+		switch {
+		case err == nil:
+		case !isRefused:
+			return err
+		case r.status == http.StatusForbidden:
+			missing = append(missing, p.name)
+		case p.method == http.MethodGet, r.status != http.StatusNotFound && r.status != http.StatusBadRequest:
 			return err
 		}
+	}
+
+	if len(missing) > 0 {
+		return fault.At(op, fault.Conflict, "/key", "the key lacks permissions: in Stripe's dashboard, allow it to %s", strings.Join(missing, ", "))
 	}
 	return nil
 }
@@ -46,37 +85,6 @@ func (c *Client) Account(ctx context.Context) (name, currency string, err error)
 	}
 	err = c.call(ctx, http.MethodGet, "/v1/account", nil, &out)
 	return cmp.Or(out.Profile.Name, out.ID), strings.ToUpper(out.Currency), err
-}
-
-// endpoint is where Stripe sends events.
-type endpoint struct {
-	Object
-	URL    string `json:"url"`
-	Secret string `json:"secret"`
-}
-
-const endpoints = "/v1/webhook_endpoints"
-
-// AddWebhook has the events that matter sent to a URL, and returns the secret of their signatures.
-func (c *Client) AddWebhook(ctx context.Context, to string) (secret string, err error) {
-	var made endpoint
-	form := url.Values{"url": {to}, "api_version": {Version}, "description": {"StreamGate"}, "enabled_events[]": eventTypes()}
-	err = c.call(ctx, http.MethodPost, endpoints, form, &made)
-	return made.Secret, err
-}
-
-// RemoveWebhooks removes the account's endpoints with a URL, and no others.
-func (c *Client) RemoveWebhooks(ctx context.Context, to string) error {
-	var ours []string
-	err := each(ctx, c, endpoints, url.Values{}, func(e endpoint) {
-		if e.URL == to {
-			ours = append(ours, e.ID)
-		}
-	})
-	for _, id := range ours {
-		err = cmp.Or(err, c.call(ctx, http.MethodDelete, endpoints+"/"+url.PathEscape(id), nil, nil))
-	}
-	return err
 }
 
 // AddPortal sets up a portal in which members cancel and change their cards, and returns the URL of its login page.

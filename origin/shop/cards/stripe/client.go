@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"iter"
 	"net/http"
 	"net/url"
 	"regexp"
@@ -148,21 +149,42 @@ func firstPage[T any](ctx context.Context, c *Client, path string, query url.Val
 	return page.Data, err
 }
 
+type listed interface{ id() string }
+
+// all lists the objects of all pages. The query has the size of the first. An error ends the list.
+func all[T listed](ctx context.Context, c *Client, path string, query url.Values) iter.Seq2[T, error] {
+	return func(yield func(T, error) bool) {
+		var none T
+		for range maxPages {
+			var page List[T]
+			if err := c.call(ctx, http.MethodGet, path, query, &page); err != nil {
+				yield(none, err)
+				return
+			}
+
+			for _, one := range page.Data {
+				if !yield(one, nil) {
+					return
+				}
+				query.Set("starting_after", one.id())
+			}
+			if !page.HasMore || len(page.Data) == 0 {
+				return
+			}
+			query.Set("limit", "100")
+		}
+		yield(none, fault.New(op, fault.TooLarge, "%s has more than %d pages", path, maxPages))
+	}
+}
+
 // each calls fn for the objects of all pages.
-func each[T interface{ id() string }](ctx context.Context, c *Client, path string, query url.Values, fn func(T)) error {
+func each[T listed](ctx context.Context, c *Client, path string, query url.Values, fn func(T)) error {
 	query.Set("limit", "100")
-	for range maxPages {
-		var page List[T]
-		if err := c.call(ctx, http.MethodGet, path, query, &page); err != nil {
+	for one, err := range all[T](ctx, c, path, query) {
+		if err != nil {
 			return err
 		}
-		for _, one := range page.Data {
-			fn(one)
-			query.Set("starting_after", one.id())
-		}
-		if !page.HasMore || len(page.Data) == 0 {
-			return nil
-		}
+		fn(one)
 	}
-	return fault.New(op, fault.TooLarge, "%s has more than %d pages", path, maxPages)
+	return nil
 }

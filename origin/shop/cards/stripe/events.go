@@ -24,11 +24,13 @@ const (
 	maxIDBytes = 255
 )
 
-// eventTypes lists the events after which a pass may have to change.
+// eventTypes lists the events after which a pass may have to change. A poll can name 20.
 func eventTypes() []string {
-	return []string{"checkout.session.completed", "charge.refunded",
+	return []string{"checkout.session.completed", "charge.refunded", "refund.failed", "refund.updated",
 		"charge.dispute.created", "charge.dispute.updated", "charge.dispute.closed",
-		"invoice.paid", "invoice.payment_failed", "customer.subscription.updated", "customer.subscription.deleted"}
+		"invoice.finalized", "invoice.paid", "invoice.payment_failed", "invoice.payment_action_required",
+		"invoice.voided", "invoice.marked_uncollectible",
+		"customer.subscription.updated", "customer.subscription.deleted", "customer.subscription.paused", "customer.subscription.resumed"}
 }
 
 // Event says that something has changed. What it says about the change may be out of date.
@@ -63,7 +65,7 @@ func (e Event) Subject() Subject {
 		return Subject{Session: o.ID, Metadata: o.Metadata}
 	case "subscription":
 		return Subject{Subscription: o.ID, Metadata: o.Metadata}
-	case "charge", "dispute":
+	case "charge", "dispute", "refund":
 		return Subject{Payment: o.Payment.ID}
 	case "invoice":
 		details := o.Parent.Details

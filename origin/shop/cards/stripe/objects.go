@@ -3,7 +3,6 @@ package stripe
 import (
 	"bytes"
 	"encoding/json"
-	"slices"
 	"time"
 )
 
@@ -74,14 +73,24 @@ func (s Session) IsExpired() bool { return s.Status == "expired" }
 // Payment is a PaymentIntent.
 type Payment struct {
 	Object
+	Status string      `json:"status"`
 	Charge Ref[Charge] `json:"latest_charge"`
 }
 
 // Charge is what became of a payment.
 type Charge struct {
-	AmountRefunded int64 `json:"amount_refunded"`
-	Refunded       bool  `json:"refunded"` // in full
-	Disputed       bool  `json:"disputed"` // it stays set after an inquiry, or a dispute that was won
+	Object
+	AmountRefunded int64        `json:"amount_refunded"`
+	Refunded       bool         `json:"refunded"` // in full
+	Disputed       bool         `json:"disputed"` // it stays set after an inquiry, or a dispute that was won
+	Refunds        List[Refund] `json:"refunds"`
+}
+
+// Refund gives back a charge, or a part of it.
+type Refund struct {
+	Object
+	Amount int64  `json:"amount"`
+	Status string `json:"status"`
 }
 
 // Dispute is a chargeback, or an inquiry that may lead to one.
@@ -89,84 +98,23 @@ type Dispute struct {
 	Object
 	Status  string       `json:"status"`
 	Payment Ref[Payment] `json:"payment_intent"`
+	Details struct {
+		Card struct {
+			CaseType string `json:"case_type"`
+		} `json:"card"`
+	} `json:"payment_method_details"`
 }
 
-// TakesMoney reports whether the bank has withdrawn the money: the dispute is open, or lost.
-func (d Dispute) TakesMoney() bool {
-	return slices.Contains([]string{"needs_response", "under_review", "lost"}, d.Status)
-}
-
-// Subscription is a recurring payment.
-type Subscription struct {
-	Object
-	Status string `json:"status"`
-	// Depending on its billing mode, a cancellation in the portal sets one or the other.
-	CancelAt          Time `json:"cancel_at"`
-	CancelAtPeriodEnd bool `json:"cancel_at_period_end"`
-	CanceledAt        Time `json:"canceled_at"` // when the cancellation was asked for
-}
-
-// IsOver reports whether it will never charge again.
-func (s Subscription) IsOver() bool {
-	return s.Status == "canceled" || s.Status == "incomplete_expired"
-}
-
-// Invoice is the bill for one period of a subscription.
-type Invoice struct {
-	Object
-	AmountPaid int64                `json:"amount_paid"`
-	Currency   string               `json:"currency"`
-	Lines      List[InvoiceLine]    `json:"lines"`
-	Payments   List[InvoicePayment] `json:"payments"`
-	Parent     invoiceParent        `json:"parent"`
-}
-
-type invoiceParent struct {
-	Details subscriptionDetails `json:"subscription_details"`
-}
-
-type subscriptionDetails struct {
-	Subscription string            `json:"subscription"`
-	Metadata     map[string]string `json:"metadata"`
-}
-
-// InvoiceLine is an item of an invoice.
-type InvoiceLine struct {
-	Period struct {
-		End Time `json:"end"`
-	} `json:"period"`
-	Parent struct {
-		Type string `json:"type"`
-	} `json:"parent"`
-}
-
-// InvoicePayment links an invoice and a payment.
-type InvoicePayment struct {
-	Status  string       `json:"status"`
-	Invoice Ref[Invoice] `json:"invoice"`
-	Payment struct {
-		Intent string `json:"payment_intent"`
-	} `json:"payment"`
-}
-
-// PeriodEnd returns the end of the time that the invoice is for. The invoice's own period_end is that of the period
-// before.
-func (i Invoice) PeriodEnd() time.Time {
-	var end Time
-	for _, line := range i.Lines.Data {
-		if line.Parent.Type == "subscription_item_details" { // the creator may add other items
-			end = max(end, line.Period.End)
-		}
+// TakesMoney reports whether the bank has withdrawn the money, and whether the dispute's state says so at all.
+func (d Dispute) TakesMoney() (takes, isKnown bool) {
+	switch d.Status {
+	case "needs_response", "under_review", "lost":
+		return true, true
+	case "warning_needs_response", "warning_under_review", "warning_closed", "won":
+		return false, true
+	case "prevented": // in a resolution, the card network has refunded the buyer
+		kind := d.Details.Card.CaseType
+		return kind == "resolution", kind == "resolution" || kind == "block"
 	}
-	return end.UTC()
-}
-
-// Payment returns the id of the payment that settled it; empty if no card was charged.
-func (i Invoice) Payment() string {
-	for _, p := range i.Payments.Data {
-		if p.Status == "paid" {
-			return p.Payment.Intent
-		}
-	}
-	return ""
+	return false, false
 }

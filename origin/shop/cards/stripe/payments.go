@@ -41,7 +41,12 @@ func (n NewSession) form(now time.Time) url.Values {
 		price + "[currency]":           {strings.ToLower(n.Currency)},
 		price + "[unit_amount]":        {strconv.FormatInt(n.Amount, 10)},
 		price + "[product_data][name]": {n.Product},
+
+		// An account can have either on by default. With Managed Payments, Stripe is the seller, and refuses this form.
+		"managed_payments[enabled]": {"false"},
+		"automatic_tax[enabled]":    {strconv.FormatBool(n.Tax)},
 	}
+
 	labelled := "payment_intent_data"
 	if n.Every != "" {
 		labelled = "subscription_data"
@@ -49,7 +54,6 @@ func (n NewSession) form(now time.Time) url.Values {
 		form.Set(price+"[recurring][interval]", n.Every)
 	}
 	if n.Tax {
-		form.Set("automatic_tax[enabled]", "true")
 		form.Set(price+"[tax_behavior]", "inclusive") // so that buyers pay what our pages say
 	}
 	if n.PromotionCodes {
@@ -86,7 +90,7 @@ func (c *Client) ExpireSession(ctx context.Context, id string) error {
 
 // Session reads a session with its charge or its subscription.
 func (c *Client) Session(ctx context.Context, id string) (out Session, err error) {
-	query := url.Values{"expand[]": {"payment_intent.latest_charge", "subscription"}}
+	query := url.Values{"expand[]": {"payment_intent.latest_charge.refunds", "subscription"}}
 	err = c.call(ctx, http.MethodGet, sessions+"/"+url.PathEscape(id), query, &out)
 	return out, err
 }
@@ -128,11 +132,10 @@ func (c *Client) findSession(ctx context.Context, query url.Values) (string, err
 	return found[0].ID, nil
 }
 
-// ChargeOf reads what became of a payment.
-func (c *Client) ChargeOf(ctx context.Context, payment string) (Charge, error) {
-	var out Payment
-	err := c.call(ctx, http.MethodGet, "/v1/payment_intents/"+url.PathEscape(payment), url.Values{"expand[]": {"latest_charge"}}, &out)
-	return out.Charge.Value, err
+// Payment reads a payment with its charge and its refunds.
+func (c *Client) Payment(ctx context.Context, id string) (out Payment, err error) {
+	err = c.call(ctx, http.MethodGet, "/v1/payment_intents/"+url.PathEscape(id), url.Values{"expand[]": {"latest_charge.refunds"}}, &out)
+	return out, err
 }
 
 // DisputesOf lists the disputes of a payment.
@@ -152,16 +155,4 @@ func (c *Client) Refund(ctx context.Context, payment string) error {
 		return nil
 	}
 	return err
-}
-
-// PaidInvoices returns the last paid invoices of a subscription, the newest first.
-func (c *Client) PaidInvoices(ctx context.Context, subscription string) ([]Invoice, error) {
-	query := url.Values{"subscription": {subscription}, "status": {"paid"}, "limit": {"3"}, "expand[]": {"data.payments"}}
-	return firstPage[Invoice](ctx, c, "/v1/invoices", query)
-}
-
-// CancelSubscription ends a subscription at once, and returns it.
-func (c *Client) CancelSubscription(ctx context.Context, id string) (out Subscription, err error) {
-	err = c.call(ctx, http.MethodDelete, "/v1/subscriptions/"+url.PathEscape(id), nil, &out)
-	return out, err
 }

@@ -32,12 +32,14 @@ type Cards struct {
 	Account *StripeAccount `protobuf:"bytes,1,opt,name=account,proto3,oneof" json:"account,omitempty"`
 	// When Stripe was last asked for its events.
 	PolledAt *timestamppb.Timestamp `protobuf:"bytes,2,opt,name=polled_at,json=polledAt,proto3,oneof" json:"polled_at,omitempty"`
-	// Why the last call to Stripe failed.
+	// Why work has failed that has not succeeded since: up to three reasons.
 	Problem *string `protobuf:"bytes,3,opt,name=problem,proto3,oneof" json:"problem,omitempty"`
 	// How many paid orders have no pass.
 	Unfulfilled int32 `protobuf:"varint,4,opt,name=unfulfilled,proto3" json:"unfulfilled,omitempty"`
 	// Something else answers for Stripe, as in the demo.
-	StandIn       *bool `protobuf:"varint,5,opt,name=stand_in,json=standIn,proto3,oneof" json:"stand_in,omitempty"`
+	StandIn *bool `protobuf:"varint,5,opt,name=stand_in,json=standIn,proto3,oneof" json:"stand_in,omitempty"`
+	// How many orders need attention, including the unfulfilled ones.
+	Attention     *int32 `protobuf:"varint,6,opt,name=attention,proto3,oneof" json:"attention,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -105,6 +107,13 @@ func (x *Cards) GetStandIn() bool {
 		return *x.StandIn
 	}
 	return false
+}
+
+func (x *Cards) GetAttention() int32 {
+	if x != nil && x.Attention != nil {
+		return *x.Attention
+	}
+	return 0
 }
 
 // The account that gets the money.
@@ -441,9 +450,16 @@ type CardOrder struct {
 	// The id of that payment at Stripe.
 	StripePayment *string `protobuf:"bytes,9,opt,name=stripe_payment,json=stripePayment,proto3,oneof" json:"stripe_payment,omitempty"`
 	// It was paid with a test card.
-	Test          *bool                  `protobuf:"varint,10,opt,name=test,proto3,oneof" json:"test,omitempty"`
-	CreatedAt     *timestamppb.Timestamp `protobuf:"bytes,11,opt,name=created_at,json=createdAt,proto3" json:"created_at,omitempty"`
-	Membership    *Membership            `protobuf:"bytes,12,opt,name=membership,proto3,oneof" json:"membership,omitempty"`
+	Test       *bool                  `protobuf:"varint,10,opt,name=test,proto3,oneof" json:"test,omitempty"`
+	CreatedAt  *timestamppb.Timestamp `protobuf:"bytes,11,opt,name=created_at,json=createdAt,proto3" json:"created_at,omitempty"`
+	Membership *Membership            `protobuf:"bytes,12,opt,name=membership,proto3,oneof" json:"membership,omitempty"`
+	// The membership from which its buyer has changed plans, or come back.
+	Replaces *string `protobuf:"bytes,13,opt,name=replaces,proto3,oneof" json:"replaces,omitempty"`
+	// An order for the same wallet that pays for the same time.
+	DuplicateOf *string `protobuf:"bytes,14,opt,name=duplicate_of,json=duplicateOf,proto3,oneof" json:"duplicate_of,omitempty"`
+	// Why somebody must look at it; detail says what to do. More kinds may be added to these: unfulfilled, duplicate,
+	// refund_failed, dispute_won, paid_without_pass, invoice_delayed, ended_early, renewed_by_hand, unknown_state.
+	Attention     *string `protobuf:"bytes,15,opt,name=attention,proto3,oneof" json:"attention,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -562,17 +578,43 @@ func (x *CardOrder) GetMembership() *Membership {
 	return nil
 }
 
+func (x *CardOrder) GetReplaces() string {
+	if x != nil && x.Replaces != nil {
+		return *x.Replaces
+	}
+	return ""
+}
+
+func (x *CardOrder) GetDuplicateOf() string {
+	if x != nil && x.DuplicateOf != nil {
+		return *x.DuplicateOf
+	}
+	return ""
+}
+
+func (x *CardOrder) GetAttention() string {
+	if x != nil && x.Attention != nil {
+		return *x.Attention
+	}
+	return ""
+}
+
 // The payments that renew a pass.
 type Membership struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// With ending, it is cancelled for the end of its period.
 	State string `protobuf:"bytes,1,opt,name=state,proto3" json:"state,omitempty"`
-	// Before any discount.
+	// Before any discount. Another interval at Stripe is converted to a month or a year.
 	Price string `protobuf:"bytes,2,opt,name=price,proto3" json:"price,omitempty"`
 	Every string `protobuf:"bytes,3,opt,name=every,proto3" json:"every,omitempty"`
-	// The end of the last paid period. The pass is valid for two more days.
-	PaidUntil     *timestamppb.Timestamp `protobuf:"bytes,4,opt,name=paid_until,json=paidUntil,proto3" json:"paid_until,omitempty"`
-	PortalUrl     *string                `protobuf:"bytes,5,opt,name=portal_url,json=portalUrl,proto3,oneof" json:"portal_url,omitempty"`
+	// The end of the last paid or free period. The pass is valid for two more days.
+	PaidUntil *timestamppb.Timestamp `protobuf:"bytes,4,opt,name=paid_until,json=paidUntil,proto3" json:"paid_until,omitempty"`
+	PortalUrl *string                `protobuf:"bytes,5,opt,name=portal_url,json=portalUrl,proto3,oneof" json:"portal_url,omitempty"`
+	// Missing while it is paid as agreed. More reasons may be added to these: trial, free_period, invoice_delayed,
+	// invoice_open, payment_failed, confirmation_needed, unpaid, paused, replaced, unknown.
+	Reason *string `protobuf:"bytes,6,opt,name=reason,proto3,oneof" json:"reason,omitempty"`
+	// Where an open invoice is paid or confirmed. Only the member gets it.
+	InvoiceUrl    *string `protobuf:"bytes,7,opt,name=invoice_url,json=invoiceUrl,proto3,oneof" json:"invoice_url,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -638,6 +680,20 @@ func (x *Membership) GetPaidUntil() *timestamppb.Timestamp {
 func (x *Membership) GetPortalUrl() string {
 	if x != nil && x.PortalUrl != nil {
 		return *x.PortalUrl
+	}
+	return ""
+}
+
+func (x *Membership) GetReason() string {
+	if x != nil && x.Reason != nil {
+		return *x.Reason
+	}
+	return ""
+}
+
+func (x *Membership) GetInvoiceUrl() string {
+	if x != nil && x.InvoiceUrl != nil {
+		return *x.InvoiceUrl
 	}
 	return ""
 }
@@ -1055,12 +1111,14 @@ func (x *EndCardSaleRequest) GetSale() string {
 type ListCardOrdersRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Only those of this collection.
-	Pass          string                 `protobuf:"bytes,1,opt,name=pass,proto3" json:"pass,omitempty"`
-	State         string                 `protobuf:"bytes,2,opt,name=state,proto3" json:"state,omitempty"`
-	TokenId       string                 `protobuf:"bytes,3,opt,name=token_id,json=tokenId,proto3" json:"token_id,omitempty"`
-	PageSize      int32                  `protobuf:"varint,4,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
-	PageToken     string                 `protobuf:"bytes,5,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
-	Fields        *fieldmaskpb.FieldMask `protobuf:"bytes,6,opt,name=fields,proto3" json:"fields,omitempty"`
+	Pass      string                 `protobuf:"bytes,1,opt,name=pass,proto3" json:"pass,omitempty"`
+	State     string                 `protobuf:"bytes,2,opt,name=state,proto3" json:"state,omitempty"`
+	TokenId   string                 `protobuf:"bytes,3,opt,name=token_id,json=tokenId,proto3" json:"token_id,omitempty"`
+	PageSize  int32                  `protobuf:"varint,4,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
+	PageToken string                 `protobuf:"bytes,5,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
+	Fields    *fieldmaskpb.FieldMask `protobuf:"bytes,6,opt,name=fields,proto3" json:"fields,omitempty"`
+	// Only those that need attention.
+	Attention     bool `protobuf:"varint,7,opt,name=attention,proto3" json:"attention,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1135,6 +1193,13 @@ func (x *ListCardOrdersRequest) GetFields() *fieldmaskpb.FieldMask {
 		return x.Fields
 	}
 	return nil
+}
+
+func (x *ListCardOrdersRequest) GetAttention() bool {
+	if x != nil {
+		return x.Attention
+	}
+	return false
 }
 
 // A page of orders.
@@ -1286,24 +1351,115 @@ func (x *SettleCardOrderRequest) GetOrder() string {
 	return ""
 }
 
+type StopRenewingCardOrderRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Order         string                 `protobuf:"bytes,1,opt,name=order,proto3" json:"order,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *StopRenewingCardOrderRequest) Reset() {
+	*x = StopRenewingCardOrderRequest{}
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[17]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *StopRenewingCardOrderRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*StopRenewingCardOrderRequest) ProtoMessage() {}
+
+func (x *StopRenewingCardOrderRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[17]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use StopRenewingCardOrderRequest.ProtoReflect.Descriptor instead.
+func (*StopRenewingCardOrderRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{17}
+}
+
+func (x *StopRenewingCardOrderRequest) GetOrder() string {
+	if x != nil {
+		return x.Order
+	}
+	return ""
+}
+
+type DismissCardOrderRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Order         string                 `protobuf:"bytes,1,opt,name=order,proto3" json:"order,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DismissCardOrderRequest) Reset() {
+	*x = DismissCardOrderRequest{}
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[18]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DismissCardOrderRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DismissCardOrderRequest) ProtoMessage() {}
+
+func (x *DismissCardOrderRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[18]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DismissCardOrderRequest.ProtoReflect.Descriptor instead.
+func (*DismissCardOrderRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{18}
+}
+
+func (x *DismissCardOrderRequest) GetOrder() string {
+	if x != nil {
+		return x.Order
+	}
+	return ""
+}
+
 var File_streamgate_api_v1_card_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_card_proto_rawDesc = "" +
 	"\n" +
-	"\x1cstreamgate/api/v1/card.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\x9a\x02\n" +
+	"\x1cstreamgate/api/v1/card.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xcb\x02\n" +
 	"\x05Cards\x12?\n" +
 	"\aaccount\x18\x01 \x01(\v2 .streamgate.api.v1.StripeAccountH\x00R\aaccount\x88\x01\x01\x12<\n" +
 	"\tpolled_at\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampH\x01R\bpolledAt\x88\x01\x01\x12\x1d\n" +
 	"\aproblem\x18\x03 \x01(\tH\x02R\aproblem\x88\x01\x01\x12 \n" +
 	"\vunfulfilled\x18\x04 \x01(\x05R\vunfulfilled\x12\x1e\n" +
-	"\bstand_in\x18\x05 \x01(\bH\x03R\astandIn\x88\x01\x01B\n" +
+	"\bstand_in\x18\x05 \x01(\bH\x03R\astandIn\x88\x01\x01\x12!\n" +
+	"\tattention\x18\x06 \x01(\x05H\x04R\tattention\x88\x01\x01B\n" +
 	"\n" +
 	"\b_accountB\f\n" +
 	"\n" +
 	"_polled_atB\n" +
 	"\n" +
 	"\b_problemB\v\n" +
-	"\t_stand_in\"\xa7\x02\n" +
+	"\t_stand_inB\f\n" +
+	"\n" +
+	"_attention\"\xa7\x02\n" +
 	"\rStripeAccount\x12\x17\n" +
 	"\x04name\x18\x01 \x01(\tH\x00R\x04name\x88\x01\x01\x12\x1f\n" +
 	"\bcurrency\x18\x02 \x01(\tH\x01R\bcurrency\x88\x01\x01\x12\x12\n" +
@@ -1347,7 +1503,7 @@ const file_streamgate_api_v1_card_proto_rawDesc = "" +
 	"\bpast_due\x18\x02 \x01(\x05R\apastDue\x12\x10\n" +
 	"\x03new\x18\x03 \x01(\x05R\x03new\x12$\n" +
 	"\rcancellations\x18\x04 \x01(\x05R\rcancellations\x12%\n" +
-	"\x0emonthly_income\x18\x05 \x03(\tR\rmonthlyIncome\"\x90\x04\n" +
+	"\x0emonthly_income\x18\x05 \x03(\tR\rmonthlyIncome\"\xa8\x05\n" +
 	"\tCardOrder\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04sale\x18\x02 \x01(\tR\x04sale\x12)\n" +
@@ -1366,13 +1522,20 @@ const file_streamgate_api_v1_card_proto_rawDesc = "" +
 	"created_at\x18\v \x01(\v2\x1a.google.protobuf.TimestampR\tcreatedAt\x12B\n" +
 	"\n" +
 	"membership\x18\f \x01(\v2\x1d.streamgate.api.v1.MembershipH\x05R\n" +
-	"membership\x88\x01\x01B\v\n" +
+	"membership\x88\x01\x01\x12\x1f\n" +
+	"\breplaces\x18\r \x01(\tH\x06R\breplaces\x88\x01\x01\x12&\n" +
+	"\fduplicate_of\x18\x0e \x01(\tH\aR\vduplicateOf\x88\x01\x01\x12!\n" +
+	"\tattention\x18\x0f \x01(\tH\bR\tattention\x88\x01\x01B\v\n" +
 	"\t_token_idB\t\n" +
 	"\a_detailB\v\n" +
 	"\t_refundedB\x11\n" +
 	"\x0f_stripe_paymentB\a\n" +
 	"\x05_testB\r\n" +
-	"\v_membership\"\xf2\x01\n" +
+	"\v_membershipB\v\n" +
+	"\t_replacesB\x0f\n" +
+	"\r_duplicate_ofB\f\n" +
+	"\n" +
+	"_attention\"\xd0\x02\n" +
 	"\n" +
 	"Membership\x128\n" +
 	"\x05state\x18\x01 \x01(\tB\"\x8a\xe7\x18\x1e\x12\x1cactive past_due ending endedR\x05state\x12\x14\n" +
@@ -1382,8 +1545,13 @@ const file_streamgate_api_v1_card_proto_rawDesc = "" +
 	"\n" +
 	"paid_until\x18\x04 \x01(\v2\x1a.google.protobuf.TimestampR\tpaidUntil\x12\"\n" +
 	"\n" +
-	"portal_url\x18\x05 \x01(\tH\x00R\tportalUrl\x88\x01\x01B\r\n" +
-	"\v_portal_url\"\x11\n" +
+	"portal_url\x18\x05 \x01(\tH\x00R\tportalUrl\x88\x01\x01\x12\x1b\n" +
+	"\x06reason\x18\x06 \x01(\tH\x01R\x06reason\x88\x01\x01\x12$\n" +
+	"\vinvoice_url\x18\a \x01(\tH\x02R\n" +
+	"invoiceUrl\x88\x01\x01B\r\n" +
+	"\v_portal_urlB\t\n" +
+	"\a_reasonB\x0e\n" +
+	"\f_invoice_url\"\x11\n" +
 	"\x0fGetCardsRequest\"C\n" +
 	"\x13ConnectCardsRequest\x12\x16\n" +
 	"\x03key\x18\x01 \x01(\tB\x04\xe2A\x01\x02R\x03key\x12\x14\n" +
@@ -1417,7 +1585,7 @@ const file_streamgate_api_v1_card_proto_rawDesc = "" +
 	"\x12EndCardSaleRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12\x12\n" +
-	"\x04sale\x18\x02 \x01(\tR\x04sale\"\xa0\x02\n" +
+	"\x04sale\x18\x02 \x01(\tR\x04sale\"\xbe\x02\n" +
 	"\x15ListCardOrdersRequest\x12!\n" +
 	"\x04pass\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\x04pass\x12*\n" +
@@ -1431,7 +1599,8 @@ const file_streamgate_api_v1_card_proto_rawDesc = "" +
 	"page_token\x18\x05 \x01(\tB\x0f\x8a\xe7\x18\v\n" +
 	"\tPageTokenR\tpageToken\x12@\n" +
 	"\x06fields\x18\x06 \x01(\v2\x1a.google.protobuf.FieldMaskB\f\x8a\xe7\x18\b\n" +
-	"\x06FieldsR\x06fields\"\xae\x01\n" +
+	"\x06FieldsR\x06fields\x12\x1c\n" +
+	"\tattention\x18\a \x01(\bR\tattention\"\xae\x01\n" +
 	"\x16ListCardOrdersResponse\x12=\n" +
 	"\vcard_orders\x18\x01 \x03(\v2\x1c.streamgate.api.v1.CardOrderR\n" +
 	"cardOrders\x12\x14\n" +
@@ -1441,7 +1610,11 @@ const file_streamgate_api_v1_card_proto_rawDesc = "" +
 	"\x16RefundCardOrderRequest\x12\x14\n" +
 	"\x05order\x18\x01 \x01(\tR\x05order\".\n" +
 	"\x16SettleCardOrderRequest\x12\x14\n" +
-	"\x05order\x18\x01 \x01(\tR\x05order2\xe8\b\n" +
+	"\x05order\x18\x01 \x01(\tR\x05order\"4\n" +
+	"\x1cStopRenewingCardOrderRequest\x12\x14\n" +
+	"\x05order\x18\x01 \x01(\tR\x05order\"/\n" +
+	"\x17DismissCardOrderRequest\x12\x14\n" +
+	"\x05order\x18\x01 \x01(\tR\x05order2\x87\v\n" +
 	"\vCardService\x12[\n" +
 	"\bGetCards\x12\".streamgate.api.v1.GetCardsRequest\x1a\x18.streamgate.api.v1.Cards\"\x11\x82\xd3\xe4\x93\x02\v\x12\t/v1/cards\x12l\n" +
 	"\fConnectCards\x12&.streamgate.api.v1.ConnectCardsRequest\x1a\x18.streamgate.api.v1.Cards\"\x1a\x8a\xe7\x18\x02 \x01\x82\xd3\xe4\x93\x02\x0e:\x01*\x1a\t/v1/cards\x12g\n" +
@@ -1452,7 +1625,9 @@ const file_streamgate_api_v1_card_proto_rawDesc = "" +
 	"\vEndCardSale\x12%.streamgate.api.v1.EndCardSaleRequest\x1a\x16.google.protobuf.Empty\"3\x82\xd3\xe4\x93\x02-\"+/v1/passes/{contract}/card_sales/{sale}:end\x12~\n" +
 	"\x0eListCardOrders\x12(.streamgate.api.v1.ListCardOrdersRequest\x1a).streamgate.api.v1.ListCardOrdersResponse\"\x17\x82\xd3\xe4\x93\x02\x11\x12\x0f/v1/card_orders\x12\x82\x01\n" +
 	"\x0fRefundCardOrder\x12).streamgate.api.v1.RefundCardOrderRequest\x1a\x1c.streamgate.api.v1.CardOrder\"&\x82\xd3\xe4\x93\x02 \"\x1e/v1/card_orders/{order}:refund\x12\x82\x01\n" +
-	"\x0fSettleCardOrder\x12).streamgate.api.v1.SettleCardOrderRequest\x1a\x1c.streamgate.api.v1.CardOrder\"&\x82\xd3\xe4\x93\x02 \"\x1e/v1/card_orders/{order}:settle\x1a\n" +
+	"\x0fSettleCardOrder\x12).streamgate.api.v1.SettleCardOrderRequest\x1a\x1c.streamgate.api.v1.CardOrder\"&\x82\xd3\xe4\x93\x02 \"\x1e/v1/card_orders/{order}:settle\x12\x94\x01\n" +
+	"\x15StopRenewingCardOrder\x12/.streamgate.api.v1.StopRenewingCardOrderRequest\x1a\x1c.streamgate.api.v1.CardOrder\",\x82\xd3\xe4\x93\x02&\"$/v1/card_orders/{order}:stopRenewing\x12\x85\x01\n" +
+	"\x10DismissCardOrder\x12*.streamgate.api.v1.DismissCardOrderRequest\x1a\x1c.streamgate.api.v1.CardOrder\"'\x82\xd3\xe4\x93\x02!\"\x1f/v1/card_orders/{order}:dismiss\x1a\n" +
 	"\x8a\xe7\x18\x06passesB\x84\x01\x8a\xe7\x18@\n" +
 	"\x0eCardOrderState\x1a.\x12,paid fulfilled unfulfilled refunded disputedZ>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
 
@@ -1468,41 +1643,43 @@ func file_streamgate_api_v1_card_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_card_proto_rawDescData
 }
 
-var file_streamgate_api_v1_card_proto_msgTypes = make([]protoimpl.MessageInfo, 17)
+var file_streamgate_api_v1_card_proto_msgTypes = make([]protoimpl.MessageInfo, 19)
 var file_streamgate_api_v1_card_proto_goTypes = []any{
-	(*Cards)(nil),                  // 0: streamgate.api.v1.Cards
-	(*StripeAccount)(nil),          // 1: streamgate.api.v1.StripeAccount
-	(*CardSale)(nil),               // 2: streamgate.api.v1.CardSale
-	(*CardMembers)(nil),            // 3: streamgate.api.v1.CardMembers
-	(*CardOrder)(nil),              // 4: streamgate.api.v1.CardOrder
-	(*Membership)(nil),             // 5: streamgate.api.v1.Membership
-	(*GetCardsRequest)(nil),        // 6: streamgate.api.v1.GetCardsRequest
-	(*ConnectCardsRequest)(nil),    // 7: streamgate.api.v1.ConnectCardsRequest
-	(*DisconnectCardsRequest)(nil), // 8: streamgate.api.v1.DisconnectCardsRequest
-	(*ListCardSalesRequest)(nil),   // 9: streamgate.api.v1.ListCardSalesRequest
-	(*ListCardSalesResponse)(nil),  // 10: streamgate.api.v1.ListCardSalesResponse
-	(*SellByCardRequest)(nil),      // 11: streamgate.api.v1.SellByCardRequest
-	(*EndCardSaleRequest)(nil),     // 12: streamgate.api.v1.EndCardSaleRequest
-	(*ListCardOrdersRequest)(nil),  // 13: streamgate.api.v1.ListCardOrdersRequest
-	(*ListCardOrdersResponse)(nil), // 14: streamgate.api.v1.ListCardOrdersResponse
-	(*RefundCardOrderRequest)(nil), // 15: streamgate.api.v1.RefundCardOrderRequest
-	(*SettleCardOrderRequest)(nil), // 16: streamgate.api.v1.SettleCardOrderRequest
-	(*timestamppb.Timestamp)(nil),  // 17: google.protobuf.Timestamp
-	(*fieldmaskpb.FieldMask)(nil),  // 18: google.protobuf.FieldMask
-	(*emptypb.Empty)(nil),          // 19: google.protobuf.Empty
+	(*Cards)(nil),                        // 0: streamgate.api.v1.Cards
+	(*StripeAccount)(nil),                // 1: streamgate.api.v1.StripeAccount
+	(*CardSale)(nil),                     // 2: streamgate.api.v1.CardSale
+	(*CardMembers)(nil),                  // 3: streamgate.api.v1.CardMembers
+	(*CardOrder)(nil),                    // 4: streamgate.api.v1.CardOrder
+	(*Membership)(nil),                   // 5: streamgate.api.v1.Membership
+	(*GetCardsRequest)(nil),              // 6: streamgate.api.v1.GetCardsRequest
+	(*ConnectCardsRequest)(nil),          // 7: streamgate.api.v1.ConnectCardsRequest
+	(*DisconnectCardsRequest)(nil),       // 8: streamgate.api.v1.DisconnectCardsRequest
+	(*ListCardSalesRequest)(nil),         // 9: streamgate.api.v1.ListCardSalesRequest
+	(*ListCardSalesResponse)(nil),        // 10: streamgate.api.v1.ListCardSalesResponse
+	(*SellByCardRequest)(nil),            // 11: streamgate.api.v1.SellByCardRequest
+	(*EndCardSaleRequest)(nil),           // 12: streamgate.api.v1.EndCardSaleRequest
+	(*ListCardOrdersRequest)(nil),        // 13: streamgate.api.v1.ListCardOrdersRequest
+	(*ListCardOrdersResponse)(nil),       // 14: streamgate.api.v1.ListCardOrdersResponse
+	(*RefundCardOrderRequest)(nil),       // 15: streamgate.api.v1.RefundCardOrderRequest
+	(*SettleCardOrderRequest)(nil),       // 16: streamgate.api.v1.SettleCardOrderRequest
+	(*StopRenewingCardOrderRequest)(nil), // 17: streamgate.api.v1.StopRenewingCardOrderRequest
+	(*DismissCardOrderRequest)(nil),      // 18: streamgate.api.v1.DismissCardOrderRequest
+	(*timestamppb.Timestamp)(nil),        // 19: google.protobuf.Timestamp
+	(*fieldmaskpb.FieldMask)(nil),        // 20: google.protobuf.FieldMask
+	(*emptypb.Empty)(nil),                // 21: google.protobuf.Empty
 }
 var file_streamgate_api_v1_card_proto_depIdxs = []int32{
 	1,  // 0: streamgate.api.v1.Cards.account:type_name -> streamgate.api.v1.StripeAccount
-	17, // 1: streamgate.api.v1.Cards.polled_at:type_name -> google.protobuf.Timestamp
-	17, // 2: streamgate.api.v1.StripeAccount.connected_at:type_name -> google.protobuf.Timestamp
-	17, // 3: streamgate.api.v1.CardSale.created_at:type_name -> google.protobuf.Timestamp
-	17, // 4: streamgate.api.v1.CardSale.ended_at:type_name -> google.protobuf.Timestamp
-	17, // 5: streamgate.api.v1.CardOrder.created_at:type_name -> google.protobuf.Timestamp
+	19, // 1: streamgate.api.v1.Cards.polled_at:type_name -> google.protobuf.Timestamp
+	19, // 2: streamgate.api.v1.StripeAccount.connected_at:type_name -> google.protobuf.Timestamp
+	19, // 3: streamgate.api.v1.CardSale.created_at:type_name -> google.protobuf.Timestamp
+	19, // 4: streamgate.api.v1.CardSale.ended_at:type_name -> google.protobuf.Timestamp
+	19, // 5: streamgate.api.v1.CardOrder.created_at:type_name -> google.protobuf.Timestamp
 	5,  // 6: streamgate.api.v1.CardOrder.membership:type_name -> streamgate.api.v1.Membership
-	17, // 7: streamgate.api.v1.Membership.paid_until:type_name -> google.protobuf.Timestamp
+	19, // 7: streamgate.api.v1.Membership.paid_until:type_name -> google.protobuf.Timestamp
 	2,  // 8: streamgate.api.v1.ListCardSalesResponse.card_sales:type_name -> streamgate.api.v1.CardSale
 	3,  // 9: streamgate.api.v1.ListCardSalesResponse.members:type_name -> streamgate.api.v1.CardMembers
-	18, // 10: streamgate.api.v1.ListCardOrdersRequest.fields:type_name -> google.protobuf.FieldMask
+	20, // 10: streamgate.api.v1.ListCardOrdersRequest.fields:type_name -> google.protobuf.FieldMask
 	4,  // 11: streamgate.api.v1.ListCardOrdersResponse.card_orders:type_name -> streamgate.api.v1.CardOrder
 	6,  // 12: streamgate.api.v1.CardService.GetCards:input_type -> streamgate.api.v1.GetCardsRequest
 	7,  // 13: streamgate.api.v1.CardService.ConnectCards:input_type -> streamgate.api.v1.ConnectCardsRequest
@@ -1513,17 +1690,21 @@ var file_streamgate_api_v1_card_proto_depIdxs = []int32{
 	13, // 18: streamgate.api.v1.CardService.ListCardOrders:input_type -> streamgate.api.v1.ListCardOrdersRequest
 	15, // 19: streamgate.api.v1.CardService.RefundCardOrder:input_type -> streamgate.api.v1.RefundCardOrderRequest
 	16, // 20: streamgate.api.v1.CardService.SettleCardOrder:input_type -> streamgate.api.v1.SettleCardOrderRequest
-	0,  // 21: streamgate.api.v1.CardService.GetCards:output_type -> streamgate.api.v1.Cards
-	0,  // 22: streamgate.api.v1.CardService.ConnectCards:output_type -> streamgate.api.v1.Cards
-	19, // 23: streamgate.api.v1.CardService.DisconnectCards:output_type -> google.protobuf.Empty
-	10, // 24: streamgate.api.v1.CardService.ListCardSales:output_type -> streamgate.api.v1.ListCardSalesResponse
-	2,  // 25: streamgate.api.v1.CardService.SellByCard:output_type -> streamgate.api.v1.CardSale
-	19, // 26: streamgate.api.v1.CardService.EndCardSale:output_type -> google.protobuf.Empty
-	14, // 27: streamgate.api.v1.CardService.ListCardOrders:output_type -> streamgate.api.v1.ListCardOrdersResponse
-	4,  // 28: streamgate.api.v1.CardService.RefundCardOrder:output_type -> streamgate.api.v1.CardOrder
-	4,  // 29: streamgate.api.v1.CardService.SettleCardOrder:output_type -> streamgate.api.v1.CardOrder
-	21, // [21:30] is the sub-list for method output_type
-	12, // [12:21] is the sub-list for method input_type
+	17, // 21: streamgate.api.v1.CardService.StopRenewingCardOrder:input_type -> streamgate.api.v1.StopRenewingCardOrderRequest
+	18, // 22: streamgate.api.v1.CardService.DismissCardOrder:input_type -> streamgate.api.v1.DismissCardOrderRequest
+	0,  // 23: streamgate.api.v1.CardService.GetCards:output_type -> streamgate.api.v1.Cards
+	0,  // 24: streamgate.api.v1.CardService.ConnectCards:output_type -> streamgate.api.v1.Cards
+	21, // 25: streamgate.api.v1.CardService.DisconnectCards:output_type -> google.protobuf.Empty
+	10, // 26: streamgate.api.v1.CardService.ListCardSales:output_type -> streamgate.api.v1.ListCardSalesResponse
+	2,  // 27: streamgate.api.v1.CardService.SellByCard:output_type -> streamgate.api.v1.CardSale
+	21, // 28: streamgate.api.v1.CardService.EndCardSale:output_type -> google.protobuf.Empty
+	14, // 29: streamgate.api.v1.CardService.ListCardOrders:output_type -> streamgate.api.v1.ListCardOrdersResponse
+	4,  // 30: streamgate.api.v1.CardService.RefundCardOrder:output_type -> streamgate.api.v1.CardOrder
+	4,  // 31: streamgate.api.v1.CardService.SettleCardOrder:output_type -> streamgate.api.v1.CardOrder
+	4,  // 32: streamgate.api.v1.CardService.StopRenewingCardOrder:output_type -> streamgate.api.v1.CardOrder
+	4,  // 33: streamgate.api.v1.CardService.DismissCardOrder:output_type -> streamgate.api.v1.CardOrder
+	23, // [23:34] is the sub-list for method output_type
+	12, // [12:23] is the sub-list for method input_type
 	12, // [12:12] is the sub-list for extension type_name
 	12, // [12:12] is the sub-list for extension extendee
 	0,  // [0:12] is the sub-list for field type_name
@@ -1548,7 +1729,7 @@ func file_streamgate_api_v1_card_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_card_proto_rawDesc), len(file_streamgate_api_v1_card_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   17,
+			NumMessages:   19,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -379,8 +379,10 @@ func (x *RenewPassRequest) GetUntil() *timestamppb.Timestamp {
 
 // The renewal is on its way.
 type RenewPassResponse struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	ExpiresAt     *timestamppb.Timestamp `protobuf:"bytes,1,opt,name=expires_at,json=expiresAt,proto3" json:"expires_at,omitempty"`
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	ExpiresAt *timestamppb.Timestamp `protobuf:"bytes,1,opt,name=expires_at,json=expiresAt,proto3" json:"expires_at,omitempty"`
+	// Set if the holder is a paying member, who gains nothing from it.
+	Warning       *string `protobuf:"bytes,2,opt,name=warning,proto3,oneof" json:"warning,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -420,6 +422,13 @@ func (x *RenewPassResponse) GetExpiresAt() *timestamppb.Timestamp {
 		return x.ExpiresAt
 	}
 	return nil
+}
+
+func (x *RenewPassResponse) GetWarning() string {
+	if x != nil && x.Warning != nil {
+		return *x.Warning
+	}
+	return ""
 }
 
 type TakeBackPassRequest struct {
@@ -706,10 +715,13 @@ const file_streamgate_api_v1_pass_holder_proto_rawDesc = "" +
 	"\btoken_id\x18\x02 \x01(\tR\atokenId\x12#\n" +
 	"\rlasts_seconds\x18\x03 \x01(\x03R\flastsSeconds\x12\x19\n" +
 	"\border_id\x18\x04 \x01(\tR\aorderId\x120\n" +
-	"\x05until\x18\x05 \x01(\v2\x1a.google.protobuf.TimestampR\x05until\"N\n" +
+	"\x05until\x18\x05 \x01(\v2\x1a.google.protobuf.TimestampR\x05until\"y\n" +
 	"\x11RenewPassResponse\x129\n" +
 	"\n" +
-	"expires_at\x18\x01 \x01(\v2\x1a.google.protobuf.TimestampR\texpiresAt\"\x88\x01\n" +
+	"expires_at\x18\x01 \x01(\v2\x1a.google.protobuf.TimestampR\texpiresAt\x12\x1d\n" +
+	"\awarning\x18\x02 \x01(\tH\x00R\awarning\x88\x01\x01B\n" +
+	"\n" +
+	"\b_warning\"\x88\x01\n" +
 	"\x13TakeBackPassRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12\x1f\n" +
@@ -803,6 +815,7 @@ func file_streamgate_api_v1_pass_holder_proto_init() {
 	file_streamgate_api_v1_options_proto_init()
 	file_streamgate_api_v1_pass_holder_proto_msgTypes[0].OneofWrappers = []any{}
 	file_streamgate_api_v1_pass_holder_proto_msgTypes[2].OneofWrappers = []any{}
+	file_streamgate_api_v1_pass_holder_proto_msgTypes[4].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{

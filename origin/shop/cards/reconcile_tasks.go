@@ -15,33 +15,40 @@ import (
 
 // This file decides when a pending order is looked at: after a change of its pass, and at its deadlines.
 
+const (
+	// settleAgainEvery is how often an unfulfilled order is read from Stripe and tried again.
+	settleAgainEvery = time.Hour
+	// atOnce is how many orders are settled, or reconciled, at a time. Stripe allows test keys 25 calls a second.
+	atOnce = 4
+)
+
 // waiting is what is in memory about a pending order. Service.mu guards it.
 type waiting struct {
 	reads     due.Pause // of its buyer, while it is unpaid
 	settledAt time.Time
 	news      int // counts the changes of the order and its pass
-	followed  int // how many of those follow has dealt with
+	applied   int // how many of those reconcile has dealt with
 }
 
-// followSoon has an order that is being settled followed afterwards.
-func (s *Service) followSoon(id string) {
+// reconcileSoon has an order reconciled that has just been read from Stripe.
+func (s *Service) reconcileSoon(id string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if w := s.pending[id]; w != nil {
 		w.settledAt = time.Now()
 		w.news++
-		s.follower.Wake()
+		s.reconciler.Wake()
 	}
 }
 
 // noteChange must not take s.mu, whose holder may be waiting for the lock of passes.
 func (s *Service) noteChange(ch passes.Change) {
 	s.changes.Store(ch, nil)
-	s.follower.Wake()
+	s.reconciler.Wake()
 }
 
-// takeChanges marks the pending orders whose passes have changed. It returns triggers for the members who must not be
-// charged again.
+// takeChanges marks the pending orders whose passes have changed. It returns triggers for those whose passes are taken
+// back, whose members must not be charged again.
 func (s *Service) takeChanges() (triggers []string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -55,7 +62,9 @@ func (s *Service) takeChanges() (triggers []string) {
 			if w := s.pending[id]; w != nil {
 				w.news++
 			}
-			if o := s.orders[id]; ch.IsCancelled && o.Subscription.charges() {
+			o := s.orders[id]
+			dependsOnPass := o.Subscription.Runs() || len(o.Attention) > 0
+			if ch.IsCancelled && dependsOnPass {
 				triggers = append(triggers, aboutSession+o.Session)
 			}
 		}
@@ -80,9 +89,9 @@ func (s *Service) orderTasks(yield func(due.Task[string]) bool) {
 
 // taskOf needs s.mu.
 func (s *Service) taskOf(o order, w *waiting) due.Task[string] {
-	t := due.Task[string]{ID: o.ID, Version: w.news}
-	hasNews := w.followed != w.news
-	step := s.follow
+	t := due.Task[string]{ID: o.ID, Version: w.news + s.connects}
+	hasNews := w.applied != w.news || o.Unapplied
+	step := s.apply
 
 	switch again := w.settledAt.Add(settleAgainEvery); {
 	case o.State == Unpaid: // no event tells us that a checkout has expired
@@ -99,9 +108,24 @@ func (s *Service) taskOf(o order, w *waiting) due.Task[string] {
 	return t
 }
 
-func (s *Service) settleAgain(ctx context.Context, o order, w *waiting) due.Result {
+func (s *Service) apply(ctx context.Context, o order, w *waiting) due.Result {
+	s.mu.Lock()
+	news := w.news // before the pass is read, so that a change meanwhile is applied too
+	s.mu.Unlock()
+
+	if s.reconcile(ctx, o) != nil { // the order or the status has the reason
+		return due.Idle
+	}
+
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	w.applied = news
+	return due.Advanced
+}
+
+func (s *Service) settleAgain(_ context.Context, o order, w *waiting) due.Result {
 	if err := s.addTriggers(aboutSession + o.Session); err != nil {
-		s.noteResult(ctx, "orders", err)
+		s.cfg.Log.Error("state of an order not stored", zap.Error(err))
 		return due.Idle
 	}
 

@@ -1,0 +1,85 @@
+package cards
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/origin/shop/cards/entitlement"
+)
+
+// noteAttention forgets a dismissal once its reason is gone, so that the next one is shown again.
+func (o *order) noteAttention(want entitlement.WantedOrder) {
+	o.DuplicateOf = want.DuplicateOf
+	dismissed := o.Dismissed
+	o.Attention, o.Dismissed = nil, nil
+
+	for _, kind := range want.Attention {
+		if slices.Contains(dismissed, kind) {
+			o.Dismissed = append(o.Dismissed, kind)
+		} else {
+			o.Attention = append(o.Attention, kind)
+		}
+	}
+}
+
+// attention returns the most urgent kind; empty if nobody needs to look at the order.
+func (o order) attention() entitlement.Attention {
+	switch {
+	case len(o.Attention) > 0:
+		return o.Attention[0]
+	case o.State == Unfulfilled:
+		return entitlement.Attention(Unfulfilled)
+	}
+	return ""
+}
+
+// whyWithoutPass returns the advice for an order whose buyer has neither the money nor the pass, and otherwise nothing.
+func (o order) whyWithoutPass(isLost bool) string {
+	switch kind := o.attention(); {
+	case kind == entitlement.PaidWithoutPass, kind == entitlement.DisputeWon, kind == entitlement.RefundFailed && isLost:
+		return o.advice()
+	}
+	return ""
+}
+
+// advice says what the order needs attention for, and what to do.
+func (o order) advice() string {
+	switch o.attention() {
+	case entitlement.RefundFailed:
+		return "a refund has failed, and the money is back with you: refund that payment again, or repay the customer in another way"
+	case entitlement.DisputeWon:
+		return "the dispute is over and the money is back, so the customer needs a new link, or a refund"
+	case entitlement.PaidWithoutPass:
+		return "the member has paid again, but the pass was taken back, transferred or not renewed in time: refund it, or give a new pass"
+	case entitlement.UnknownState:
+		what := cmp.Or(o.Money.Unknown, fmt.Sprintf("its subscription is %.40q", o.Subscription.Status))
+		return "Stripe says that " + what + ", which StreamGate cannot interpret: check it there. Paid time is kept"
+	case entitlement.Duplicate:
+		return "order " + o.DuplicateOf + " pays for the same time: refund this one, which leaves the time of the other"
+	case entitlement.InvoiceDelayed:
+		return "Stripe has not charged the member's invoice for three days: charge or void it there, or the pass runs out"
+	case entitlement.EndedEarly:
+		return "the membership has ended early, over a week after a partial refund, and keeps its period: take the pass back if it should not"
+	case entitlement.RenewedByHand:
+		return "the money has gone back, but the pass stays because it was renewed by hand: take it back if it should not"
+	}
+	return ""
+}
+
+// Dismiss notes that the team has dealt with what an order needs attention for.
+func (s *Service) Dismiss(ctx context.Context, id string) (Order, error) {
+	const op = "origin/shop/cards.Dismiss"
+	return s.act(ctx, op, id, func(o order) error {
+		if len(o.Attention) == 0 && o.State == Unfulfilled {
+			return fault.New(op, fault.Conflict, "the order is still waiting for its pass: try it again, or refund it")
+		}
+
+		o.Dismissed = slices.Concat(o.Dismissed, o.Attention)
+		o.Attention = nil
+		o.Unapplied = true
+		return s.store(o)
+	})
+}

@@ -1,0 +1,62 @@
+package cards
+
+import (
+	"cmp"
+	"context"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/origin/shop/cards/entitlement"
+	"github.com/streamgate/streamgate/origin/shop/passes"
+)
+
+// admit decides which pass an order pays for, and which membership it replaces. It fails if the buyer would pay for what
+// they have.
+func (s *Service) admit(ctx context.Context, t *signedOrder, link string) error {
+	purchase := entitlement.Purchase{Lasts: lengthOf(t.Every, t.Lasts), IsMembership: t.Every != "", NoResale: t.NoResale}
+	if pass, found := s.cfg.Passes.Holders.OfLink(t.Contract, link); found {
+		t.To = cmp.Or(t.To, passes.Recipient{Wallet: pass.Wallet, Passkey: pass.Passkey})
+		if t.To.Wallet == pass.Wallet { // otherwise a member is buying for somebody else
+			purchase.Proven = s.passOrderOf(pass.Order)
+		}
+	}
+	if err := t.checkRecipient(link != ""); err != nil {
+		return err
+	}
+
+	h := s.newHolder(t.Contract)
+	h.addWallet(t.To.Wallet)
+	if h.readChain(ctx) != nil {
+		return errPaused
+	}
+
+	admission := entitlement.Admit(h.facts(), purchase, s.now())
+	t.PassOrder = cmp.Or(admission.PassOrder, t.Order)
+	t.Replaces = admission.Replaces
+	return errorOf(admission.Refusal)
+}
+
+func (t signedOrder) checkRecipient(hasLink bool) error {
+	const op = "origin/shop/cards"
+	switch {
+	case t.To.Wallet.IsZero() && hasLink:
+		return fault.At(op, fault.NotFound, "/replaces", "this link has no pass of the collection, or was replaced")
+	case t.To.Wallet.IsZero() || t.To.Wallet == t.Contract:
+		return fault.At(op, fault.Invalid, "/wallet", "this address is not a wallet")
+	case t.NoResale && t.To.Passkey == (passes.Credential{}):
+		return fault.At(op, fault.Conflict, "/resale", "this pass is sold only to passkeys")
+	}
+	return nil
+}
+
+func errorOf(r entitlement.Refusal) error {
+	const op = "origin/shop/cards"
+	switch r {
+	case entitlement.HasIt:
+		return fault.At(op, fault.Conflict, "/pass", "this passkey or wallet has the pass already")
+	case entitlement.TooEarly:
+		return fault.At(op, fault.Conflict, "/replaces", "a plan that is not longer can begin in the last week of the present one")
+	case entitlement.IsMember:
+		return fault.At(op, fault.Conflict, "/membership", "this passkey or wallet is a member already")
+	}
+	return nil
+}

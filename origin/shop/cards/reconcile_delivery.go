@@ -1,0 +1,96 @@
+package cards
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/origin/shop/passes"
+)
+
+// overdueAfter is how long a paid order may wait for its pass before it counts as unfulfilled.
+const overdueAfter = 10 * time.Minute
+
+// deliver takes an order from Paid to Fulfilled, or to Unfulfilled. It fails if a renewal could not be asked for.
+func (r *reconciliation) deliver(ctx context.Context, o *order) error {
+	pass := r.held[r.passOrder]
+	until := r.wanted.Orders[o.ID].Until
+	isValid := o.Every != "" && until.After(r.decidedAt)
+	needsRenewal := isValid && o.Subscription.RenewedUntil.Before(until)
+	if o.State == Fulfilled && needsRenewal { // for time without a payment, such as a trial
+		o.owe()
+	}
+
+	switch lacks := o.whyWithoutPass(pass.IsLost); {
+	case o.isReversed() && pass.Number == 0 && r.isUnknownCollection():
+		o.Detail = "its pass could not be taken back, because this origin does not know the collection"
+	case !o.isOwed():
+	case lacks != "":
+		o.fail(lacks)
+	case pass.Number == 0, pass.Phase == passes.PhaseNotMinted:
+		o.fail(pass.Detail) // if there is no pass, settle has noted why
+	case pass.IsLost:
+		o.fulfil()
+	case pass.IsArriving() || pass.Renewing:
+		o.await(pass.Detail)
+
+	case r.unread != nil:
+		o.await(fault.Public(r.unread))
+	case needsRenewal:
+		return r.renew(ctx, o, until)
+	case isValid && pass.NotRenewed:
+		o.fail(pass.Detail)
+	default:
+		o.fulfil()
+	}
+	return nil
+}
+
+func (r *reconciliation) isUnknownCollection() bool {
+	_, err := r.cfg.Passes.Collections.Get(r.contract)
+	return err != nil
+}
+
+// renew sets the expiry of a member's pass. It also runs after the first minting, because after a restore that step may
+// only have found an existing pass with an older expiry.
+func (r *reconciliation) renew(ctx context.Context, o *order, until time.Time) (err error) {
+	pass := r.held[r.passOrder]
+	if pass.Expires.Before(until) {
+		pass.Renewing, err = r.cfg.Passes.Checkouts.Renew(ctx, r.contract, pass.Number, r.wanted.Tokens[r.passOrder].Until)
+	}
+
+	switch {
+	case fault.KindOf(err) == fault.Conflict:
+		o.fail(fault.Public(err))
+		return err
+	case err != nil:
+		o.await(fault.Public(err))
+		return err
+	case pass.Renewing:
+		o.await("")
+	default:
+		o.fulfil()
+	}
+
+	o.Subscription.RenewedUntil = until
+	return nil
+}
+
+func (o *order) owe() {
+	o.State, o.Detail = Paid, ""
+	o.Since = time.Now().UTC()
+}
+
+func (o *order) fulfil() { o.State, o.Detail = Fulfilled, "" }
+
+func (o *order) fail(detail string) {
+	o.State = Unfulfilled
+	o.Detail = cmp.Or(detail, o.Detail, "the chain has not taken its transaction yet")
+}
+
+func (o *order) await(detail string) {
+	if time.Since(o.Since) >= overdueAfter {
+		o.fail(detail)
+	}
+}

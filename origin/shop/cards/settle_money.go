@@ -1,0 +1,131 @@
+package cards
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/streamgate/streamgate/origin/shop/cards/entitlement"
+	"github.com/streamgate/streamgate/origin/shop/cards/stripe"
+)
+
+// readMoney notes what was paid, and what became of it. Of a member's earlier payments, it reads the one that is named and
+// those that have had trouble.
+func (st *settlement) readMoney(ctx context.Context, named string) error {
+	o := &st.order
+	o.Money = entitlement.Payment{}
+	o.Refunded = 0
+	o.Troubled = nil
+	if o.Every == "" {
+		o.Payment = st.session.Payment.ID
+		o.Amount = moneyOf(st.session.Total, st.session.Currency)
+	} else if err := st.readMembership(ctx); err != nil {
+		return err
+	}
+
+	suspects := append([]string{named, o.DisputedPayment}, st.was.Troubled...)
+	payments := append([]string{o.Payment}, suspects...)
+	slices.Sort(payments)
+	for _, id := range slices.Compact(payments) {
+		if id == "" {
+			continue
+		}
+		if err := st.readPayment(ctx, id, slices.Contains(suspects, id)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (st *settlement) readPayment(ctx context.Context, id string, isSuspect bool) (err error) {
+	payment := st.session.Payment.Value
+	if id != st.session.Payment.ID {
+		payment, err = st.api.Payment(ctx, id)
+	}
+
+	charge := payment.Charge.Value
+	mayBeDisputed := charge.Disputed || isSuspect // Stripe does not say whether a prevented dispute marks its charge
+	var disputes []stripe.Dispute
+	if err == nil && mayBeDisputed {
+		disputes, err = st.api.DisputesOf(ctx, id)
+	}
+	if err != nil {
+		return err
+	}
+
+	refunds := refundsOf(charge)
+	st.noteRefunds(id, charge, refunds)
+	st.noteDisputes(id, disputes)
+	if len(disputes) > 0 || refunds.lastFailed || refunds.unknown != "" {
+		st.order.Troubled = append(st.order.Troubled, id)
+	}
+	return nil
+}
+
+// refunds sums up those of a charge.
+type refunds struct {
+	amount     int64
+	lastAt     time.Time
+	lastFailed bool
+	unknown    string
+}
+
+// refundsOf goes by the list, because Stripe does not say whether a charge's own sum leaves out failed refunds.
+func refundsOf(charge stripe.Charge) (out refunds) {
+	for i, r := range charge.Refunds.Data { // the newest first
+		switch r.Status {
+		case "succeeded", "pending", "requires_action":
+			out.amount += r.Amount
+			out.lastAt = cmp.Or(out.lastAt, r.Created.UTC())
+		case "failed", "canceled":
+			out.lastFailed = out.lastFailed || i == 0
+		default:
+			out.unknown = fmt.Sprintf("a refund is %.40q", r.Status)
+		}
+	}
+
+	if charge.Refunds.HasMore || len(charge.Refunds.Data) == 0 {
+		out.amount = charge.AmountRefunded
+	}
+	return out
+}
+
+func (st *settlement) noteRefunds(payment string, charge stripe.Charge, r refunds) {
+	o := &st.order
+	o.Money.RefundFailed = o.Money.RefundFailed || r.lastFailed
+	o.Money.Unknown = cmp.Or(o.Money.Unknown, r.unknown)
+	if payment != o.Payment { // a refund of an earlier month is a favour
+		return
+	}
+
+	o.Refunded = min(r.amount, charge.AmountRefunded)
+	o.Money.IsRefunded = charge.Refunded && r.amount >= charge.AmountRefunded
+	o.Money.ChargedAt = charge.Created.UTC()
+	if o.Refunded > 0 {
+		o.Money.RefundedAt = cmp.Or(r.lastAt, st.was.Money.RefundedAt, st.api.Now())
+	}
+
+	// Money that was on its way back has returned, whatever the list says.
+	wasRefunded := st.was.Money.IsRefunded || st.was.Money.RefundFailed
+	if wasRefunded && payment == st.was.Payment && o.Refunded == 0 && len(st.was.Troubled) == 0 {
+		o.Money.RefundFailed = true
+	}
+}
+
+func (st *settlement) noteDisputes(payment string, disputes []stripe.Dispute) {
+	o := &st.order
+	for _, d := range disputes {
+		switch takesMoney, isKnown := d.TakesMoney(); {
+		case takesMoney:
+			o.Money.IsDisputed = true
+			o.DisputedPayment = payment
+		case !isKnown:
+			o.Money.IsDisputed = o.Money.IsDisputed || st.was.Money.IsDisputed
+			o.Money.Unknown = fmt.Sprintf("a dispute is %.40q", d.Status)
+		case d.Status == "won" || payment == o.DisputedPayment:
+			o.Money.DisputeWon = true
+		}
+	}
+}

@@ -1,0 +1,93 @@
+package passes
+
+import (
+	"context"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+)
+
+// Holding is a pass that the origin has given or sold.
+type Holding struct {
+	Order      // of a gift, only Status, Contract, Token, Wallet and Lasts are set
+	Number     int64
+	GivenUntil time.Time // by the team's renewals
+	IsLost     bool      // it is taken back, or Verify has found that its holder has given it up
+}
+
+// holding needs s.mu.
+func (c *collection) holding(p *pass) Holding {
+	out := Holding{Number: p.Number, GivenUntil: p.GivenUntil}
+	if p.order != nil {
+		out.Order = c.view(p.order)
+	} else {
+		out.Order = Order{Status: statusOf(nil, p, time.Now()), Contract: c.Contract, Token: p.id(), Wallet: p.owner(), Lasts: p.Lasts}
+	}
+
+	out.IsLost = out.IsCancelled()
+	return out
+}
+
+// OfOrder returns the pass of an order, if that is claimed or cancelled.
+func (s Holders) OfOrder(contract model.Address, id string) (_ Holding, found bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+
+	c := s.orEmpty(contract)
+	o := c.orderWith(id)
+	if o == nil || c.passes[o.Number] == nil {
+		return Holding{}, false
+	}
+	return c.holding(c.passes[o.Number]), true
+}
+
+// OfLink returns the pass of a link. An unused link has none, even if it would move one.
+func (s Holders) OfLink(contract model.Address, secret string) (_ Holding, found bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+
+	l, found := s.links[linkKey(secret)]
+	if !found || l.collection.Contract != contract || l.collection.statusOf(l.order).Phase != PhaseHeld {
+		return Holding{}, false
+	}
+	return l.collection.holding(l.collection.passes[l.order.Number]), true
+}
+
+// In returns the passes that the origin has put into a wallet, or is about to, except those that it has taken back.
+func (s Holders) In(contract model.Address, w model.Wallet) (out []Holding) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+
+	c := s.orEmpty(contract)
+	for _, p := range c.passesIn(w) {
+		if h := c.holding(p); p.given() && !h.IsLost {
+			out = append(out, h)
+		}
+	}
+	return out
+}
+
+// Verify asks the chain until when some passes are valid, and which are lost. It skips those with a transaction under way.
+func (s Holders) Verify(ctx context.Context, contract model.Address, all []*Holding) error {
+	var atRest []pass // copies
+	byNumber := map[int64]*Holding{}
+
+	s.mu.Lock()
+	w := s.newWork(s.orEmpty(contract))
+	for _, h := range all {
+		if p := w.c.passes[h.Number]; p != nil && p.isAtRest() && !h.IsLost && w.c.payer != nil {
+			atRest = append(atRest, *p)
+			byNumber[h.Number] = h
+		}
+	}
+	s.mu.Unlock()
+
+	err := w.c.readEach(ctx, atRest, func(p *pass, st model.PassState, at model.BlockRef) (err error) {
+		h := byNumber[p.Number]
+		h.Expires = st.Expires
+		h.IsLost, err = w.isLost(ctx, p, st, at)
+		return err
+	})
+	return fault.Wrap("origin/shop/passes.Verify", err)
+}

@@ -1,0 +1,131 @@
+package shop_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/node/demo/fakestripe"
+	"github.com/streamgate/streamgate/origin/shop/cards"
+)
+
+func TestCancellingAtOnceEndsThePassOnlyWithARefund(t *testing.T) {
+	simulate(t, setup{}, func(w *world) {
+		sale := w.sell("year")
+		prorated, kept := w.bought(sale), w.bought(sale)
+		favoured := w.bought(sale)
+		w.do(w.stripe.Refund(w.lastPayment(favoured), 50))
+		w.skip(month)
+
+		w.do(w.stripe.CancelNow(prorated.URL, fakestripe.ProratedRefund))
+		w.do(w.stripe.CancelNow(kept.URL, fakestripe.NoRefund))
+		w.do(w.stripe.CancelNow(favoured.URL, fakestripe.NoRefund))
+
+		w.wantAccess(prorated, false)
+		w.wantPaidTime(kept)
+		w.wantPaidTime(favoured)
+		w.wantAttention(favoured, "ended_early")
+		w.wantMembers(2, "[]")
+	})
+}
+
+func TestInvoicesOfNothingDoNotHideTheLastPayment(t *testing.T) {
+	simulate(t, setup{}, func(w *world) {
+		onTrial, withCoupon := w.bought(w.sell("month")), w.bought(w.sell("month"))
+		w.do(w.stripe.GiveTrial(onTrial.URL, w.stripe.Now().Add(9*month)))
+		w.do(w.stripe.SetFree(withCoupon.URL, true))
+		w.skip(8 * month)
+		w.wait(time.Minute)
+		w.wantStanding(onTrial, model.MembershipActive, model.ReasonTrial)
+
+		for _, p := range []purchase{onTrial, withCoupon} {
+			w.wantAccess(p, true)
+			w.act(w.cards.Refund, p)
+			w.want(p, cards.Refunded, 0)
+			w.wantMembership(p, model.MembershipEnded)
+		}
+	})
+}
+
+func TestPreventedDisputeEndsThePassIfItMovesMoney(t *testing.T) {
+	simulate(t, setup{}, func(w *world) {
+		resolved, blocked := w.bought(w.sell("")), w.bought(w.sell(""))
+		w.do(w.stripe.PreventDispute(w.lastPayment(resolved), "resolution"))
+		w.do(w.stripe.PreventDispute(w.lastPayment(blocked), "block"))
+
+		w.want(resolved, cards.Disputed, 0)
+		w.want(blocked, cards.Fulfilled, 1)
+		w.wantIncome("[9 EUR]")
+	})
+}
+
+func TestFailedRefundNeedsAttentionUntilItIsRepeated(t *testing.T) {
+	simulate(t, setup{}, func(w *world) {
+		for _, every := range []string{"", "month"} {
+			p := w.bought(w.sell(every))
+			w.act(w.cards.Refund, p)
+			w.do(w.stripe.FailRefund(w.lastPayment(p)))
+			w.want(p, cards.Unfulfilled, 0)
+			w.wantAttention(p, "refund_failed")
+
+			w.act(w.cards.Refund, p)
+			w.want(p, cards.Refunded, 0)
+			w.wantAttention(p, "")
+		}
+		w.wantEvents(model.OrderRefunded, 4)
+	})
+}
+
+func TestWonDisputeRestoresTheIncomeAndNeedsAttention(t *testing.T) {
+	simulate(t, setup{}, func(w *world) {
+		p := w.bought(w.sell(""))
+		w.do(w.stripe.Dispute(w.lastPayment(p), "needs_response"))
+		w.wantIncome("[]")
+		w.do(w.stripe.Dispute(w.lastPayment(p), "won"))
+		w.wantIncome("[9 EUR]")
+		w.wantAttention(p, "dispute_won")
+
+		w.act(w.cards.Dismiss, p)
+		w.act(w.cards.Settle, p)
+		w.want(p, cards.Fulfilled, 0)
+		w.wantAttention(p, "")
+
+		w.act(w.cards.Refund, p)
+		w.want(p, cards.Refunded, 0)
+	})
+}
+
+func TestUnknownStatesChangeNothingAndNeedAttention(t *testing.T) {
+	simulate(t, setup{}, func(w *world) {
+		disputed, frozen := w.bought(w.sell("month")), w.bought(w.sell("month"))
+		w.do(w.stripe.Dispute(w.lastPayment(disputed), "in_arbitration"))
+		w.do(w.stripe.SetStatus(frozen.URL, "frozen"))
+
+		for _, p := range []purchase{disputed, frozen} {
+			w.wantPaidTime(p)
+			w.wantAttention(p, "unknown_state")
+		}
+		w.do(w.stripe.SetStatus(frozen.URL, "active"))
+		w.wantAttention(frozen, "")
+	})
+}
+
+func TestRefundLeavesTheTimeThatTheOwnerHasGiven(t *testing.T) {
+	simulate(t, setup{}, func(w *world) {
+		p := w.bought(w.sell("year"))
+		number, err := w.passes.Orders.PassOfOrder(course, p.id)
+		w.must(err)
+		_, err = w.passes.Holders.RenewUntil(w.t.Context(), course, number, time.Now().Add(10*day))
+		w.do(err)
+
+		w.act(w.cards.Refund, p)
+		w.skip(8 * day)
+		w.wait(day)
+		w.wantAccess(p, true)
+		w.wantAttention(p, "renewed_by_hand")
+
+		w.wait(3 * day)
+		w.want(p, cards.Refunded, 0)
+		w.wantAttention(p, "")
+	})
+}
