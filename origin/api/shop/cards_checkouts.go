@@ -3,6 +3,7 @@ package shop
 import (
 	"cmp"
 	"net/http"
+	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
@@ -25,6 +26,7 @@ type shopBody struct {
 	Contract      string      `json:"contract"`
 	Picture       []byte      `json:"picture,omitempty"`
 	Prices        []shopPrice `json:"prices"`
+	Now           time.Time   `json:"now"`
 	SoldOut       bool        `json:"sold_out,omitempty"`
 	Paused        bool        `json:"paused,omitempty"`
 	Test          bool        `json:"test,omitempty"`
@@ -49,7 +51,7 @@ func (s *Handlers) readCardSale(w http.ResponseWriter, _ *http.Request, in saleR
 	}
 
 	out := shopBody{Pass: shop.Collection.Name, Contract: evm.Checksum(shop.Collection.Contract), Prices: []shopPrice{},
-		SoldOut: shop.SoldOut, Paused: shop.Paused, Test: shop.Test, PortalURL: shop.PortalURL}
+		SoldOut: shop.SoldOut, Paused: shop.Paused, Test: shop.Test, PortalURL: shop.PortalURL, Now: shop.Now.UTC().Truncate(time.Second)}
 	for _, sale := range shop.Sales {
 		out.Prices = append(out.Prices, shopPrice{sale.ID, sale.Terms})
 	}

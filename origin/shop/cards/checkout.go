@@ -27,6 +27,7 @@ type Shop struct {
 	SoldOut    bool
 	Paused     bool // nothing can be bought now, for a reason that the studio shows
 	PortalURL  string
+	Now        time.Time // by Stripe's clock
 }
 
 // Shop describes the pass of a sale, and its prices. It asks neither Stripe nor a provider.
@@ -40,7 +41,7 @@ func (s *Service) Shop(saleID string) (Shop, error) {
 		return Shop{}, err
 	}
 	a, notConnected := s.connected()
-	out := Shop{Collection: c, Sales: s.OpenSales(sale.Contract), Test: notConnected == nil && !a.Live, PortalURL: a.PortalURL}
+	out := Shop{Collection: c, Sales: s.OpenSales(sale.Contract), Test: notConnected == nil && !a.Live, PortalURL: a.PortalURL, Now: s.now()}
 	_, err = s.forSale(sale.Contract)
 	out.SoldOut = isSoldOut(err)
 	out.Paused = err != nil && !out.SoldOut
