@@ -198,6 +198,12 @@ func (s *registry) await(ctx context.Context, l link) Order {
 
 // Of lists the orders of a collection, oldest first.
 func (s Orders) Of(contract model.Address) ([]Order, error) {
+	all, err := s.unsorted(contract)
+	slices.SortFunc(all, func(a, b Order) int { return a.CreatedAt.Compare(b.CreatedAt) })
+	return all, err
+}
+
+func (s Orders) unsorted(contract model.Address) ([]Order, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	c, err := s.find(contract)
@@ -205,10 +211,9 @@ func (s Orders) Of(contract model.Address) ([]Order, error) {
 		return nil, err
 	}
 	out := make([]Order, 0, len(c.orders))
-	for _, o := range c.orders {
+	for o := range inTurns(s.registry, c.orders) {
 		out = append(out, c.view(o))
 	}
-	slices.SortFunc(out, func(a, b Order) int { return a.CreatedAt.Compare(b.CreatedAt) })
 	return out, nil
 }
 
