@@ -25,6 +25,7 @@ func (s *Service) admit(ctx context.Context, t *signedOrder, link string) error 
 
 	h := s.newHolder(t.Contract)
 	h.addWallet(t.To.Wallet)
+	h.keepOnly(t.To.Wallet) // the others do not let this buyer watch
 	if h.readChain(ctx) != nil {
 		return errPaused
 	}

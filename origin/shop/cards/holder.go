@@ -61,6 +61,11 @@ func (h *holder) add(passOrder string, pass passes.Holding) {
 	}
 }
 
+// keepOnly forgets the passes that are in other wallets.
+func (h *holder) keepOnly(w model.Wallet) {
+	maps.DeleteFunc(h.held, func(_ string, pass *passes.Holding) bool { return pass.Wallet != w })
+}
+
 // readChain adds what only the chain knows. After an error, no pass counts as transferred.
 func (h *holder) readChain(ctx context.Context) error {
 	return h.cfg.Passes.Holders.Verify(ctx, h.contract, slices.Collect(maps.Values(h.held)))
@@ -89,7 +94,7 @@ func (h *holder) facts() (all []entitlement.Facts) {
 func (o order) facts() entitlement.Facts {
 	extends := o.Subscription.IsRenewal || o.PassOrder != o.ID
 	return entitlement.Facts{ID: o.ID, PaidAt: o.PaidAt, Replaces: o.Replaces, IsOwed: o.isOwed() && extends,
-		Payment: o.Money, Subscription: o.Subscription.Subscription}
+		RenewedUntil: o.Subscription.RenewedUntil, Payment: o.Money, Subscription: o.Subscription.Subscription}
 }
 
 func tokenOf(passOrder string, pass *passes.Holding) entitlement.Token {

@@ -33,10 +33,14 @@ func (h holder) attentionOf(f Facts, isDuplicate bool) (out []Attention) {
 	sub := f.Subscription
 	isTooLate := f.Token.HasArrived && f.CoversUntil(h.now).Before(h.now)
 	cannotArrive := f.Token.IsLost || isTooLate
+	isUndelivered := f.IsOwed && cannotArrive && f.Token.Expires.Before(f.Payment.ChargedUntil)
+	// An invoice stays payable after its period, and after its subscription has ended.
+	isPaidAfterwards := f.isMembership() && f.Payment.ChargedAt.After(f.CoversUntil(h.now))
+	boughtNothing := isUndelivered || isPaidAfterwards
 
 	add(RefundFailed, f.Payment.RefundFailed)
 	add(DisputeWon, f.Payment.DisputeWon && f.Token.IsLost && !f.isCut())
-	add(PaidWithoutPass, f.IsOwed && cannotArrive && !f.isCut() && f.Token.Expires.Before(f.Payment.ChargedUntil))
+	add(PaidWithoutPass, boughtNothing && !f.isCut())
 	add(UnknownState, f.Payment.Unknown != "" || sub.reason(h.now) == model.ReasonUnknown)
 	add(Duplicate, isDuplicate)
 	add(InvoiceDelayed, sub.isStuck(h.now))

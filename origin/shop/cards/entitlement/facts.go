@@ -24,6 +24,8 @@ type Facts struct {
 	IsFree   bool          // a gift, or a pass from a free sale
 	IsOwed   bool          // a payment is to extend its token, and has not yet
 	Replaces string        // an order whose link its buyer has shown
+	// RenewedUntil is how far its token was extended for it. After a change of plan, that may be beyond its period.
+	RenewedUntil time.Time
 
 	Token        Token
 	Payment      Payment

@@ -65,16 +65,15 @@ func (h holder) wantToken(t Token) WantedToken {
 		areAllCut = areAllCut && f.isCut()
 		if f.isCut() {
 			granted := later(f.end(h.now), later(f.Payment.ChargedUntil, f.Subscription.PeriodEnd))
-			unpaidUntil = later(unpaidUntil, granted.Add(Grace))
+			unpaidUntil = later(unpaidUntil, later(granted.Add(Grace), f.RenewedUntil))
 		}
 	}
 	if !t.Expires.IsZero() && t.Expires.Before(unpaidUntil) {
 		unpaidUntil = t.Expires
 	}
 
-	isOver := areAllCut && !out.Until.After(h.now)
 	lastsTooLong := unpaidUntil.After(later(out.Until.Add(burnSlack), h.now))
-	if isOver || lastsTooLong {
+	if areAllCut || lastsTooLong {
 		out.BurnAt = later(out.Until, h.now)
 	}
 	return out

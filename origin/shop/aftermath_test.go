@@ -1,0 +1,75 @@
+package shop_test
+
+import (
+	"testing"
+
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/account"
+	"github.com/streamgate/streamgate/origin/shop/cards"
+	"github.com/streamgate/streamgate/origin/shop/passes"
+)
+
+// These tests are about what an order means for a pass long after it was made.
+
+func TestRefundedPassIsBurntWhenItsManualRenewalEnds(t *testing.T) {
+	simulate(t, setup{}, func(w *world) {
+		p := w.bought(w.sell("month"))
+		number, err := w.passes.Orders.PassOfOrder(course, p.id)
+		w.must(err)
+		_, err = w.passes.Holders.Renew(w.t.Context(), course, number, 0)
+		w.do(err)
+		w.act(w.cards.Refund, p)
+		w.wait(day)
+		w.wantAccess(p, true)
+
+		w.skip(3 * month)
+		w.wait(day)
+		w.want(p, cards.Refunded, 0)
+		w.wantAttention(p, "")
+	})
+}
+
+func TestInvoicePaidAfterItsPeriodNeedsAttention(t *testing.T) {
+	simulate(t, setup{}, func(w *world) {
+		sale := w.sell("month")
+		first := w.bought(sale)
+		w.do(w.stripe.SetDeclines(first.URL, true))
+		w.skip(3 * month)
+		w.do(w.stripe.PayInvoice(first.URL))
+
+		w.changed(first, sale) // which extends the same token, for other money
+		w.act(w.cards.Settle, first)
+		w.wantAttention(first, "paid_without_pass")
+	})
+}
+
+func TestPassesInAnotherWalletDoNotPreventAPurchase(t *testing.T) {
+	simulate(t, setup{}, func(w *world) {
+		sale := w.sell("month")
+		first := w.lapsed(sale)
+		w.changed(first, w.sellForever())
+
+		link, err := w.passes.Orders.Replace(course, account.Maker{}, first.id)
+		w.must(err)
+		to := passes.Recipient{Wallet: model.Wallet{0xcc}}
+		w.must(w.passes.Claims.Claim(link.Secret, to, func(account.Maker) bool { return true }))
+		w.wait(3 * blockTime)
+
+		_, err = w.try(cards.NewCheckout{Sale: sale, To: to})
+		w.must(err)
+	})
+}
+
+func TestDisputedYearEndsThoughItsPlanHasChanged(t *testing.T) {
+	simulate(t, setup{}, func(w *world) {
+		p := w.changed(w.lapsed(w.sell("month")), w.sell("year"))
+		year := w.lastPayment(p)
+		w.do(w.stripe.ChangePrice(p.URL, 2000, "month"))
+		w.do(w.stripe.SetEnding(p.URL, true))
+		w.skip(2 * month)
+
+		w.do(w.stripe.Dispute(year, "lost"))
+		w.wait(day)
+		w.wantAccess(p, false)
+	})
+}
