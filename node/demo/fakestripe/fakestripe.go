@@ -123,6 +123,14 @@ func (s *Server) Advance(by time.Duration) error {
 	})
 }
 
+// ResetClock goes back to the real time, and returns how far ahead it was. A test with simulated time then sleeps that long.
+func (s *Server) ResetClock() (ahead time.Duration) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	ahead, s.Ahead = s.Ahead, 0
+	return ahead
+}
+
 // catchUp does what is due. Needs s.mu.
 func (s *Server) catchUp() {
 	now := s.now()

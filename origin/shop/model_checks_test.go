@@ -1,0 +1,197 @@
+package shop_test
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/shop/cards"
+)
+
+// The invariants.
+const (
+	exactAccess      = "invariant 1 (she can watch exactly when an order covers her)"
+	repeatable       = "invariant 2 (the order of events changes nothing, nor does a second run)"
+	separateOrders   = "invariant 3 (reversing one order never removes another's time)"
+	ownBilling       = "invariant 4 (billing changes when it should, and never for a stranger)"
+	oneToken         = "invariant 5 (no order has two tokens, and the supply holds)"
+	chargesAccounted = "invariant 6 (every charge yields access or attention, and every duplicate is flagged)"
+	lostStaysLost    = "invariant 7 (transferred tokens are left alone, and revoked ones never return)"
+)
+
+const (
+	// deliverySlack allows for the time between a minting and the check that first sees it.
+	deliverySlack = 3 * time.Minute
+	// excessLeft is the time on the chain that is not worth a burn.
+	excessLeft = time.Hour
+)
+
+// check compares the settled shop with the ledger.
+func (h *history) check() {
+	now := h.stripe.Now()
+	listed := map[string]cards.Order{}
+	for _, o := range h.cards.Orders(cards.Filter{}) {
+		listed[o.ID] = o
+	}
+
+	for _, o := range h.orders {
+		if o.pass == nil {
+			h.checkDelivery(o, listed)
+		}
+		h.rules[o.book(now)]++
+	}
+	for _, p := range h.tokens {
+		h.checkPass(p, now)
+	}
+	for _, o := range h.orders {
+		h.checkOrder(o, listed[o.id], now)
+	}
+
+	for _, o := range h.takeStopped() {
+		if !o.mayStop {
+			h.fail(ownBilling, "the shop has stopped %s", o.name)
+		}
+	}
+	h.checkSupply()
+}
+
+// checkDelivery learns the token of a new order, which is the one thing that the ledger takes from the shop.
+func (h *history) checkDelivery(o *ledgerOrder, listed map[string]cards.Order) {
+	got, found := listed[o.id]
+	if !found {
+		h.fail(chargesAccounted, "%s is not listed", o.name)
+	}
+	receipt, err := h.cards.Receipt(h.t.Context(), o.Secret)
+	h.must(err)
+
+	o.deliveredAt = h.stripe.Now()
+	o.pass = h.passFor(o, got.Token, receipt.Link)
+	if o.proof != nil {
+		until, _ := o.cover(o.deliveredAt)
+		takesOver := until.Sub(o.deliveredAt) > ledgerGrace // after an outage, it may be over already
+		for _, old := range o.proof.orders {
+			old.mayStop = true
+			old.mustStop = old != o.twin && takesOver
+		}
+	}
+	o.pass.orders = append(o.pass.orders, o)
+
+	if o.twin != nil && got.DuplicateOf == "" && listed[o.twin.id].DuplicateOf == "" {
+		h.fail(chargesAccounted, "%s duplicates %s", o.name, o.twin.name)
+	}
+}
+
+func (h *history) passFor(o *ledgerOrder, token, link string) *ledgerPass {
+	for _, p := range h.tokens {
+		hasToken, hasLink := token != "" && p.token == token, link != "" && p.link == link
+		switch {
+		case hasToken && p == o.proof && o.mayReuse:
+			h.rules["token reused"]++
+			return p
+		case hasToken || hasLink:
+			h.fail(ownBilling, "%s got the token or the link of %s", o.name, h.nameOf(p))
+		}
+	}
+
+	if o.mustReuse {
+		h.fail(oneToken, "%s did not reuse %s", o.name, h.nameOf(o.proof))
+	}
+	return h.addPass(ledgerPass{token: token, link: link, orderID: o.id, holder: o.wallet})
+}
+
+func (h *history) canWatch(p *ledgerPass, now time.Time) bool {
+	token := h.chain.token(p.token)
+	return token.Owner == p.holder && token.Expires.After(now)
+}
+
+func (h *history) checkPass(p *ledgerPass, now time.Time) {
+	token := h.chain.token(p.token)
+	h.access = append(h.access, h.canWatch(p, now))
+	if p.fate != fateHeld {
+		if token != p.sold {
+			h.fail(lostStaysLost, "%s was %s, and is now %v", h.nameOf(p), p.fate, token)
+		}
+		return
+	}
+
+	must, may := p.owed(now)
+	isShort := must.After(now) && must.Sub(token.Expires) > deliverySlack
+	switch {
+	case isShort && p.hasReversal():
+		h.fail(separateOrders, "%s ends at %v, and is owed until %v", h.nameOf(p), token.Expires, must)
+	case isShort:
+		h.fail(exactAccess, "%s ends at %v, and is owed until %v", h.nameOf(p), token.Expires, must)
+	case token.Owner.IsZero() && p.hasReversal():
+		p.fate, p.lostAt = fateBurnt, now
+		for _, o := range p.orders {
+			o.book(now)
+		}
+	case token.Owner != p.holder:
+		h.fail(exactAccess, "%s is not in its holder's wallet", h.nameOf(p))
+	case token.Expires.Sub(may) <= excessLeft || !token.Expires.After(now):
+	case now.After(may) || !p.hasReversal(): // after a reversal, the burn waits for the end of the other orders
+		h.fail(exactAccess, "%s works until %v, and is covered until %v", h.nameOf(p), token.Expires, may)
+	}
+}
+
+func (h *history) checkOrder(o *ledgerOrder, got cards.Order, now time.Time) {
+	if got.ID == "" {
+		h.fail(chargesAccounted, "%s is no longer listed", o.name)
+	}
+	if got.Token != o.pass.token && o.pass.fate == fateHeld {
+		h.fail(oneToken, "%s had token %s, and now has %q", o.name, o.pass.token, got.Token)
+	}
+
+	if o.refunded() != o.refundedByOwner {
+		h.fail(ownBilling, "the shop has refunded %s by itself", o.name)
+	}
+	stillCharges := o.renews() || o.isOverdue()
+	if o.mustStop && stillCharges {
+		h.fail(ownBilling, "%s is still charged", o.name)
+	}
+	o.mustStop = false // she may choose to continue it
+
+	if concern := o.concern(now, h.canWatch(o.pass, now)); concern != "" && concern != o.dismissed {
+		h.rules[concern]++
+		if len(got.Attention) == 0 && got.State != cards.Unfulfilled {
+			h.fail(chargesAccounted, "%s asks for no attention, though %s", o.name, concern)
+		}
+	}
+}
+
+// takeStopped returns the orders whose subscriptions the shop has asked to change since the last call.
+func (h *history) takeStopped() (stopped []*ledgerOrder) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+
+	for _, o := range h.orders {
+		if slices.Contains(h.calls, "/v1/subscriptions/"+o.stripe.ID) {
+			stopped = append(stopped, o)
+		}
+	}
+	h.calls = nil
+	return stopped
+}
+
+func (h *history) checkSupply() {
+	var tokens map[string]model.PassState
+	h.chain.set(func() { tokens = maps.Clone(h.chain.tokens) })
+
+	var exist uint64
+	for id, token := range tokens {
+		if !h.knows(id) {
+			h.fail(oneToken, "token %s belongs to no order", id)
+		}
+		if !token.Owner.IsZero() {
+			exist++
+		}
+	}
+	if h.supply > 0 && exist > h.supply {
+		h.fail(oneToken, "%d tokens exist, of a supply of %d", exist, h.supply)
+	}
+}
+
+func (h *history) knows(token string) bool {
+	return slices.ContainsFunc(h.tokens, func(p *ledgerPass) bool { return p.token == token })
+}
