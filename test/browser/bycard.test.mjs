@@ -23,10 +23,12 @@ let course;
 let club;
 let ida;
 let member;
+let memberLink;
 
 const see = (text) => page.getByText(text).first().waitFor();
 const confirm = (label) => page.getByRole('alertdialog').getByRole('button', { name: label }).click();
 const openSales = (pass) => page.goto(`${demo.origin}/#/pass/${demo.chain_id}-${pass}/sales`);
+const mainButton = (phone, label) => phone.page.locator('.main.button', { hasText: label });
 const cardOrders = async (pass) => (await shop.api('GET', `/v1/card_orders?pass=${pass}`)).card_orders;
 
 /** A phone that counts its presses on our pages. */
@@ -231,8 +233,9 @@ step('after a failed payment, her pages lead to a new card', async () => {
   await atStripe('Skip to the next payment');
   for (let days = 0; days < 2; days++) await atStripe('Skip a day');
   await member.watch.awaitState('revoked');
+  await mainButton(member, 'Update your card').waitFor();
   await member.page.reload();
-  await member.reads('Your last payment failed');
+  await mainButton(member, 'Update your card').waitFor();
   await inspect(member.page, 'members-failed');
   await member.page.goto(demo.edges[0]);
   await member.reads('Your last payment failed');
@@ -269,12 +272,71 @@ step('she cancels from her library, runs out, and joins again with the same pass
   await member.reads('Your membership ended');
   await eventually('the origin knows', async () => (await cardOrders(club))[0].membership.state === 'ended');
   await follow(member, 'Join for 9 EUR a month', member.page.locator('#overlay'));
-  await member.press('Use the passkey that I have');
+  await mainButton(member, 'Join again').waitFor();
+  await inspect(member.page, 'members-rejoin');
+  await member.press('Join again');
   await pay(member, 'nina@yard.example');
   await member.reads('renews on');
+  memberLink = member.page.url();
   await member.press('Watch “First Light');
   await member.watch.awaitState('active');
   const [again, earlier] = await cardOrders(club);
   assert.equal(again.token_id, earlier.token_id);
+});
+
+step('on another device, her link leads to the yearly plan, which ends the monthly charge', async () => {
+  const tablet = await newPhone();
+  await tablet.page.goto(memberLink);
+  await follow(tablet, 'See all plans');
+  await tablet.reads('those days are not credited');
+  assert.equal(new URL(tablet.page.url()).hash, '');
+  await inspect(tablet.page, 'members-change');
+
+  await mainButton(tablet, 'Change to 90 EUR a year').click();
+  await tablet.page.getByRole('link', { name: 'Back' }).click();
+  await mainButton(tablet, 'Change to 90 EUR a year').click();
+  await pay(tablet, 'nina@yard.example');
+  await tablet.reads('Your membership (90 EUR a year) renews on');
+  await eventually('the old plan ends', async () => (await cardOrders(club))[1].membership.state === 'ending');
+
+  await follow(tablet, 'See all plans');
+  await tablet.reads('a week before your current one ends');
+  await member.page.goto(demo.edges[0]);
+  await member.reads('Your membership (90 EUR a year) renews on');
+});
+
+step('an owner stops her renewal, and she keeps the year', async () => {
+  await studio.goTo('Customers');
+  await page.getByRole('listitem').filter({ hasText: 'nina@yard.example' }).getByRole('link').first().click();
+  await see('90 EUR a year by card');
+  await studio.review('members-customer');
+  await studio.press('Stop renewing');
+  await confirm('Stop it');
+  await eventually('it ends', async () => (await cardOrders(club))[0].membership.state === 'ending');
+
+  await member.page.goto(demo.play);
+  await member.watch.awaitState('active');
+});
+
+step('a buyer who pays in two browsers is told, and the owner refunds one', async () => {
+  const both = [await newPhone(), await newPhone()];
+  for (const phone of both) {
+    await phone.page.goto((await shop.api('GET', `/v1/passes/${course}/offer`)).url);
+    await phone.page.getByText('Other ways to get it').click();
+    await phone.page.getByRole('textbox').fill(`0x${'12'.repeat(20)}`);
+    await phone.page.getByRole('button', { name: 'Continue to payment' }).click();
+    await phone.reads('This is a stand-in for Stripe');
+  }
+  for (const phone of both) await pay(phone, 'twice@yard.example');
+  await both[1].reads('You have paid twice');
+  await inspect(both[1].page, 'cards-twice');
+
+  await studio.goTo('Passes');
+  await see('1 order needs attention');
+  await see('twice@yard.example');
+  await studio.review('cards-attention');
+  await studio.press('Refund');
+  await confirm('Refund it');
+  await page.getByText('1 order needs attention').waitFor({ state: 'hidden' });
   assert.deepEqual(studio.faults, []);
 });

@@ -13687,6 +13687,11 @@ export interface operations {
                             no_resale?: boolean;
                             promotion_codes?: boolean;
                         }[];
+                        /**
+                         * Format: date-time
+                         * @description by Stripe's clock, which decides when a member can change plans
+                         */
+                        now?: string;
                         sold_out?: boolean;
                         /** @description nothing can be bought right now */
                         paused?: boolean;

@@ -10,6 +10,7 @@ import type { Parts } from '../parts';
 import { proofRows, rowsOf, saveAction } from './proof';
 import { checkAgain, continuePurchase, cutOffActions, passActions } from './actions';
 import { BuyAgain } from './buyagain';
+import { Mending } from './mending';
 import { endOf, withListRule } from './refusaltexts';
 import { requirements } from './requirements';
 import { audienceText } from '../pass/rule';
@@ -28,6 +29,7 @@ export class Card {
   private readonly proof = make('details', { id: 'overlay-proof' });
   private readonly panels: Panels | undefined;
   private readonly buyAgain: BuyAgain;
+  private readonly mending: Mending;
   private readonly trailer: TrailerOffer;
   private at: number; // where the video is, or stopped
 
@@ -45,6 +47,7 @@ export class Card {
     parts.store.listen((now) => now.phase === 'active' && this.trailer.stop());
     if (watchPage && !isTV()) this.panels = new Panels();
     this.buyAgain = new BuyAgain(parts);
+    this.mending = new Mending(parts);
     this.at = video.currentTime;
     video.addEventListener('timeupdate', () => (this.at = video.currentTime || this.at)); // a stopped player is at 0
     timeOfDay(); // the first call is slow, and must not delay a cut-off
@@ -82,6 +85,9 @@ export class Card {
         ? [make('dl', {}, ...rowsOf(proofRows(p, needs, passkey))), row(saveAction(p))]
         : [],
     );
+
+    const remedy = this.mending.remedyIn(p);
+    if (remedy) return { title: t('A payment is missing'), ...remedy, ...(isTV() && { choices }) };
 
     let shown = offered.filter((c) => !otherWays.includes(c));
     if (refused)

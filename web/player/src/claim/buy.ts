@@ -14,9 +14,10 @@ import { duration } from '../text/duration';
 import { together } from '../text/words';
 import type { Choice } from '../ui/choice';
 import { make } from '../ui/dom';
-import { Checkouts, type Price, readSale, type Sale } from './checkout';
+import { Checkouts, ownPass, type Price, readSale, type Sale } from './checkout';
 import { addressForm, type Chosen, hasTyped, walletChoices, watchWallets } from './destination';
 import { credentialOf } from './link';
+import { Member, takeLink } from './member';
 import { whenAvailable } from './retry';
 import { choices, fold, linkToCopy, lostLink, note, secondary, show, view } from './view';
 
@@ -29,20 +30,26 @@ class BuyPage {
   private passkey: Passkey | undefined;
   private refusal = '';
   private busy = true;
+  /** The secret of the buyer's link, if this browser knows one. */
   private ownLink = '';
+  private member: Member | undefined;
 
   constructor(private sale: Sale) {
     this.price = sale.prices.find((p) => p.sale === query.get('sale')) ?? sale.prices[0];
     this.checkouts = new Checkouts(sale.contract);
   }
 
-  async start(): Promise<void> {
+  async start(handedOver: string): Promise<void> {
     watchWallets(() => this.draw());
     const paid = query.get('paid');
     if (paid) return this.checkouts.follow(paid);
     const earlier = await this.checkouts.earlier();
     if (earlier.isUnseen) return this.checkouts.follow();
-    this.ownLink = earlier.link;
+
+    this.ownLink = handedOver || earlier.link;
+    const member = await Member.of(this.ownLink, this.sale);
+    if (this.price && member?.has(this.price)) this.price = this.sale.prices.find((p) => !member.has(p)) ?? this.price;
+    this.member = member;
     this.busy = false;
     this.draw();
   }
@@ -50,17 +57,19 @@ class BuyPage {
   private draw(): void {
     const { sale, price } = this;
     if (this.busy) return;
-    const own: Choice = { label: t('Go to your pass'), action: 'own', href: this.ownLink, run: () => undefined };
-    const ways = [...(this.refusal === '/membership' ? portalChoice(sale) : []), ...(this.ownLink ? [own] : [])];
-    const theirs = secondary(ways);
+    const status = this.member?.status() ?? [];
+    const lacksLink = this.refusal === '/membership' && status.length === 0;
+    const portal = lacksLink ? portalChoice(sale) : [];
+    const theirs = [...status, secondary([...portal, ...ownPass(this.ownLink)])];
+
     // On a new phone, a customer looks like a stranger, and would otherwise pay again with a new passkey.
     const recovery = lostLink();
     if (!price || sale.paused) {
       const why = price ? t('This pass cannot be bought right now. Try again later.') : t('This sale has ended.');
-      show('no', sale.pass_name, note(why), theirs, ...recovery);
+      show('no', sale.pass_name, note(why), ...theirs, ...recovery);
     } else if (sale.sold_out && !price.every)
-      show('no', sale.pass_name, note(t('The passes are sold out.')), theirs, ...recovery);
-    else show('', sale.pass_name, theirs, ...this.terms(price), ...this.waysToPay(price), ...recovery);
+      show('no', sale.pass_name, note(t('The passes are sold out.')), ...theirs, ...recovery);
+    else show('', sale.pass_name, ...theirs, ...this.terms(price), ...this.ways(price), ...recovery);
   }
 
   private terms(price: Price): HTMLElement[] {
@@ -97,6 +106,15 @@ class BuyPage {
     ];
   }
 
+  private ways(price: Price): Node[] {
+    const { member } = this;
+    if (!member) return this.waysToPay(price);
+
+    const theirs = member.offer(price, () => void this.pay(price, async () => ({})));
+    if (!member.isRunning) return [...theirs, ...this.waysToPay(price)];
+    return [...theirs, fold(t('Buy a second pass'), view.problem !== '' || hasTyped(), ...this.waysToPay(price))];
+  }
+
   private waysToPay(price: Price): Node[] {
     const forWallet: Chosen = (address) => void this.pay(price, async () => ({ wallet: await address() }));
     const wallets = price.no_resale
@@ -118,7 +136,7 @@ class BuyPage {
     const next = t('First choose where your pass goes. Then you pay by card, at Stripe.');
     const about = t('A passkey signs you in with your fingerprint, face or screen lock. You need no password or app.');
     return [
-      choices(all),
+      this.member ? secondary(all) : choices(all),
       note(together(next, passkeys.length > 0 ? about : '')),
       ...(view.triesElsewhere ? [linkToCopy()] : []),
       ...otherWays(all.length === 0, ...byAddress),
@@ -152,7 +170,7 @@ class BuyPage {
     view.problem = '';
     show('turn', t('One moment'));
     try {
-      return await this.checkouts.start(price.sale, await recipient());
+      return await this.checkouts.start(price.sale, await recipient(), this.member?.link ?? '');
     } catch (e) {
       this.refusal = (e instanceof Problem && (e.refusal as { field?: string } | undefined)?.field) || '';
       view.problem = this.explain(e);
@@ -172,7 +190,13 @@ class BuyPage {
       '/sale': t('This sale has ended.'),
       '/supply': t('The passes are sold out.'),
       '/pass': t('You already have this pass. Go back to the video, and sign in.'),
-      '/membership': t('You are already a member. If a payment has failed, update your card.'),
+      '/membership': together(
+        t('You are already a member. If a payment has failed, update your card.'),
+        this.member?.isRunning
+          ? ''
+          : t('To change plans, open the link of your pass, or cancel your membership first.'),
+      ),
+      '/replaces': t('Your plan cannot be changed to this one now.'),
     };
     const other =
       e.status === 429
@@ -185,12 +209,13 @@ class BuyPage {
 export async function startBuying(): Promise<void> {
   // Coming back from Stripe with the browser's button would otherwise show the page as it was left: busy.
   addEventListener('pageshow', (e) => e.persisted && location.reload());
+  const handedOver = takeLink();
   show('turn', t('One moment'));
   try {
     const read = () => readSale(query.get('sale') ?? '');
     const sale = await (query.has('paid') ? read() : whenAvailable(read));
     view.picture = sale.picture ?? '';
-    await new BuyPage(sale).start();
+    await new BuyPage(sale).start(handedOver);
   } catch (e) {
     const paid = query.get('paid');
     // A restored origin may not know the sale, and still fulfils its orders.

@@ -1,8 +1,9 @@
 // The checkouts of this browser. It keeps the secret of each, which leads to the pass's link once it is paid.
 import { Api } from '../api/api';
 import { t } from '../lang';
+import type { Choice } from '../ui/choice';
 import { video } from './link';
-import { lostLink, note, show } from './view';
+import { choices, lostLink, note, show } from './view';
 
 export interface Price {
   sale: string;
@@ -17,6 +18,7 @@ export interface Sale {
   contract: string;
   picture?: string;
   prices: Price[];
+  now: string;
   sold_out?: boolean;
   paused?: boolean;
   test?: boolean;
@@ -27,6 +29,7 @@ export interface Sale {
 interface Receipt {
   state: 'unpaid' | 'paid' | 'fulfilled' | 'unfulfilled' | 'refunded' | 'disputed';
   link_secret?: string;
+  duplicate?: boolean;
 }
 
 interface Kept {
@@ -34,6 +37,8 @@ interface Kept {
   secret: string;
   /** The buyer has been told what became of it. */
   seen?: boolean;
+  /** The secret of the link with which a member has begun it. */
+  replaces?: string;
 }
 
 const api = new Api();
@@ -68,6 +73,14 @@ const linkTo = (secret: string): string => `/claim${video && `?${new URLSearchPa
 const signInLater = (): HTMLElement =>
   note(t('Your pass goes to the passkey or wallet that you chose. Go back to the video, and sign in with it.'));
 
+export const ownPass = (link: string | undefined): Choice[] =>
+  link ? [{ label: t('Go to your pass'), action: 'own', href: linkTo(link), run: () => undefined }] : [];
+
+function showDuplicate(link: string | undefined): void {
+  const text = t('Another order already pays for this pass. The seller can see that: ask them to refund one.');
+  show('in', t('You have paid twice'), note(text), choices(ownPass(link)));
+}
+
 export class Checkouts {
   constructor(private readonly contract: string) {}
 
@@ -75,20 +88,24 @@ export class Checkouts {
     return load().find((k) => k.contract === this.contract);
   }
 
-  /** What has become of the last checkout for this pass. `isUnseen` is for a buyer who paid and closed the tab. */
+  /**
+   * What has become of the last checkout for this pass. `isUnseen` is for a buyer who paid and closed the tab, and
+   * `link` is the secret of the newest link that this browser knows.
+   */
   async earlier(): Promise<{ isUnseen: boolean; link: string }> {
     const last = this.last();
     const receipt = last && (await call<Receipt>(':read', { secret: last.secret }).catch(() => undefined));
     const isPaid = !!receipt && ['paid', 'fulfilled', 'unfulfilled'].includes(receipt.state);
-    return { isUnseen: isPaid && !last?.seen, link: receipt?.link_secret ? linkTo(receipt.link_secret) : '' };
+    return { isUnseen: isPaid && !last?.seen, link: receipt?.link_secret ?? last?.replaces ?? '' };
   }
 
   /** Goes to Stripe, unless it turns out that the last checkout was paid. */
-  async start(sale: string, recipient: object): Promise<void> {
+  async start(sale: string, recipient: object, replaces: string): Promise<void> {
     const last = this.last();
     const earlier = last && !last.seen ? last.secret : '';
-    const { url, secret } = await call<{ url?: string; secret: string }>('', { sale, video, earlier, ...recipient });
-    keep({ contract: this.contract, secret });
+    const request = { sale, video, earlier, ...(replaces && { replaces }), ...recipient };
+    const { url, secret } = await call<{ url?: string; secret: string }>('', request);
+    keep({ contract: this.contract, secret, replaces });
     // The page's policy allows no forms.
     if (url && /^https?:/.test(url)) location.assign(url);
     else await this.follow();
@@ -112,7 +129,7 @@ export class Checkouts {
   }
 
   /** Reports whether the wait is over. */
-  private conclude({ state, link_secret: link }: Receipt, kept: Kept, patience: HTMLElement): boolean {
+  private conclude({ state, link_secret: link, duplicate }: Receipt, kept: Kept, patience: HTMLElement): boolean {
     if (!link && ['unpaid', 'paid', 'unfulfilled'].includes(state)) {
       const late = t(
         'You have paid, but your pass is delayed. The seller has been told, and will send it or refund you.',
@@ -126,7 +143,8 @@ export class Checkouts {
       return false;
     }
     keep({ ...kept, seen: true });
-    if (link) location.replace(linkTo(link));
+    if (duplicate) showDuplicate(link);
+    else if (link) location.replace(linkTo(link));
     else if (state === 'fulfilled') show('in', t('Thank you'), signInLater(), ...lostLink());
     else show('no', t('This payment was refunded'));
     return true;

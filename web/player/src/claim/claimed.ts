@@ -4,14 +4,14 @@ import { t } from '../lang';
 import { endedText, renewalText } from '../pass/ending';
 import { endsSoon, neverEnds, validText } from '../pass/validity';
 import { linkWords } from '../pass/offertexts';
-import { isRunning, membershipText, portalChoice } from '../pass/price';
+import { canBeMended, isRunning, membershipText, otherPlans, portalChoice } from '../pass/price';
 import { fragmentFor } from '../passkey/known';
 import { short } from '../text/short';
 import { together } from '../text/words';
 import type { Choice } from '../ui/choice';
 import { make } from '../ui/dom';
 import { addressForm, type Chosen, hasTyped, walletChoices } from './destination';
-import { type Act, type Claim, passkeyOf } from './link';
+import { type Act, type Claim, passkeyOf, secret } from './link';
 import { domainOf, moveChoices, moveTo } from './passkey';
 import { choices, fold, linkToCopy, lostLink, note, secondary, show, view } from './view';
 
@@ -66,8 +66,16 @@ function course(c: Claim): HTMLElement[] {
   return [choices([start, ...home]), make('ol', { class: 'course', 'aria-label': t('More videos') }, ...items)];
 }
 
+/** A member's link goes with them to this origin's own prices, and to no other page. */
+function offerURL({ offer_url: url, membership }: Claim): string | undefined {
+  const isOurs = url?.startsWith(`${location.origin}/buy?`);
+  return membership && isOurs ? `${url}#${secret()}` : url;
+}
+
 /** The creator's page for another pass. */
-function shop({ offer_url: url, offer_words: words }: Claim): Choice[] {
+function shop(c: Claim): Choice[] {
+  const url = offerURL(c);
+  const words = c.offer_words;
   const host = url && parseURL(url)?.host;
   return url && host
     ? [
@@ -82,20 +90,32 @@ function shop({ offer_url: url, offer_words: words }: Claim): Choice[] {
     : [];
 }
 
+const isReplaced = (c: Claim): boolean => c.membership?.reason === 'replaced';
+
+const replacedText = (): string => t('You have changed to another plan, which has a link of its own.');
+
 function validity(c: Claim, endsAt: string): HTMLElement[] {
   const m = c.membership;
   if (isRunning(m)) {
-    const text = make('p', { class: m.state === 'active' ? 'soft' : 'notice' }, membershipText(m, endsAt));
-    return [text, secondary(portalChoice(m))];
+    const isInOrder = m.state === 'active' && !canBeMended(m);
+    const text = make('p', { class: isInOrder ? 'soft' : 'notice' }, membershipText(m, endsAt));
+    return [text, secondary([...portalChoice(m), ...otherPlans(offerURL(c))])];
   }
+  if (isReplaced(c)) return [note(replacedText())];
   if (neverEnds(endsAt)) return [];
   if (!endsSoon(endsAt)) return [note(validText(endsAt))];
   return [make('p', { class: 'notice' }, validText(endsAt)), secondary(shop(c))];
 }
 
 function showEnded(c: Claim, endedAt: string): void {
+  if (isReplaced(c)) {
+    const home = c.home_url ? [link(c, t('All your videos'), 'home', c.home_url)] : [];
+    show('in', c.pass_name, note(replacedText()), choices(home), ...lostLink());
+    return;
+  }
   if (isRunning(c.membership)) {
-    show('no', c.pass_name, note(membershipText(c.membership, endedAt, true)), choices(portalChoice(c.membership)));
+    const ways = [...portalChoice(c.membership), ...otherPlans(offerURL(c))];
+    show('no', c.pass_name, note(membershipText(c.membership, endedAt, true)), choices(ways));
     return;
   }
   const canBuy = c.on_sale && !c.passkey && c.home_url;

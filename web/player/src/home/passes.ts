@@ -5,7 +5,7 @@ import { endedText, renewalText } from '../pass/ending';
 import { endsSoon, neverEnds, validText } from '../pass/validity';
 import { limitText } from '../pass/obstacles';
 import { isFree, linkWords, salesOf, saleWords } from '../pass/offertexts';
-import { isRunning, type Membership, membershipText, portalChoice } from '../pass/price';
+import { canBeMended, isRunning, type Membership, membershipText, otherPlans, portalChoice } from '../pass/price';
 import { together } from '../text/words';
 import { button, type Choice } from '../ui/choice';
 import { el, make } from '../ui/dom';
@@ -25,10 +25,10 @@ export function showPasses(passes: HeldPass[], buy: Buy | undefined): void {
 function memberItem(pass: HeldPass, m: Membership): HTMLElement {
   return make(
     'li',
-    m.state === 'past_due' ? { class: 'soon' } : {},
+    canBeMended(m) ? { class: 'soon' } : {},
     make('h3', { dir: 'auto' }, pass.name),
     make('p', {}, membershipText(m, pass.ends_at, pass.ended)),
-    make('div', { class: 'buttons' }, ...portalChoice(m).map(button)),
+    make('div', { class: 'buttons' }, ...[...portalChoice(m), ...otherPlans(pass.link?.url)].map(button)),
   );
 }
 

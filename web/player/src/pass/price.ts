@@ -6,10 +6,12 @@ import { dateOf } from './ending';
 /** The payments that renew a pass. */
 export interface Membership {
   state: 'active' | 'past_due' | 'ending' | 'ended';
+  reason?: string;
   price: string;
   every: 'month' | 'year';
   paid_until: string;
   portal_url?: string;
+  invoice_url?: string;
 }
 
 /** An amount as the origin writes it, "9.50 EUR", as the reader does. The code stays, because many currencies use $. */
@@ -25,27 +27,70 @@ export function priceText({ price, every }: { price: string; every?: string | un
   return every === 'month' ? t('{price} a month', amount) : t('{price} a year', amount);
 }
 
-/** Whether the member should rather use the portal than buy again. */
-export const isRunning = (m: Membership | undefined): m is Membership => !!m && m.state !== 'ended';
+const hasCardFailed = (m: Partial<Membership>): boolean =>
+  m.state === 'past_due' && (m.reason ?? 'payment_failed') === 'payment_failed';
 
-const dayOf = (iso: string): string => new Date(iso).toLocaleDateString(spoken(), { dateStyle: 'long' });
+const awaitsInvoice = (m: Partial<Membership>): boolean =>
+  !!m.invoice_url && ['confirmation_needed', 'invoice_open'].includes(m.reason ?? '');
+
+/** Whether a payment is missing that the member can make up for. */
+export const canBeMended = (m: Membership | undefined): boolean => !!m && (hasCardFailed(m) || awaitsInvoice(m));
+
+/** Whether the member should rather go to Stripe than buy again. */
+export function isRunning(m: Membership | undefined): m is Membership {
+  const isPaidUp = ['', 'trial', 'free_period'].includes(m?.reason ?? '');
+  const canBeContinued = m?.state === 'ending' && isPaidUp;
+  return m?.state === 'active' || canBeContinued || canBeMended(m);
+}
+
+export const dayOf = (at: string | number): string => new Date(at).toLocaleDateString(spoken(), { dateStyle: 'long' });
 
 /** What happens next to a running membership, whose pass ends at `endsAt`. */
 export function membershipText(m: Membership, endsAt: string | undefined, hasEnded = false): string {
+  if (awaitsInvoice(m)) {
+    return m.reason === 'invoice_open'
+      ? t('An invoice for your membership is open. Pay it to keep watching.')
+      : t('Your bank asks you to confirm your last payment. Confirm it to keep watching.');
+  }
+  if (m.state === 'active') return activeText(m);
+
   const date = dateOf(endsAt ?? m.paid_until);
-  if (m.state === 'active')
-    return t('Your membership ({price}) renews on {date}.', { price: priceText(m), date: dayOf(m.paid_until) });
   if (m.state === 'ending') return t('Your membership is cancelled. You can watch until {date}.', { date });
   return hasEnded
     ? t('Your last payment failed. Update your card to continue watching.')
     : t('Your last payment failed. Update your card, or your access ends on {date}.', { date });
 }
 
-/** The way to Stripe's portal, which signs members in by email. */
-export function portalChoice({ state, portal_url: href }: Partial<Membership>): Choice[] {
-  const label = state === 'past_due' ? t('Update your card') : t('Manage your membership');
-  const isPage = href && /^https?:/.test(href);
-  return isPage
-    ? [{ label, action: 'portal', href, newTab: true, main: state === 'past_due', run: () => undefined }]
-    : [];
+function activeText(m: Membership): string {
+  const facts = { price: priceText(m), date: dayOf(m.paid_until) };
+  if (m.reason === 'invoice_delayed') return t('Your next payment is delayed. You can keep watching meanwhile.');
+  if (m.reason === 'free_period') return t('Your membership ({price}) is not charged before {date}.', facts);
+  return t('Your membership ({price}) renews on {date}.', facts);
+}
+
+function toStripe(label: string, action: string, href: string | undefined, main: boolean): Choice[] {
+  return href && /^https?:/.test(href) ? [{ label, action, href, newTab: true, main, run: () => undefined }] : [];
+}
+
+/** The ways to an open invoice, and to Stripe's portal, which signs members in by email. */
+export function portalChoice(m: Partial<Membership>): Choice[] {
+  if (hasCardFailed(m)) {
+    // A new card is charged only at Stripe's next attempt, which can be days away.
+    return [
+      ...toStripe(t('Update your card'), 'portal', m.portal_url, true),
+      ...toStripe(t('Pay the invoice'), 'invoice', m.invoice_url, false),
+    ];
+  }
+
+  const label = m.reason === 'invoice_open' ? t('Pay the invoice') : t('Confirm the payment');
+  return [
+    ...(awaitsInvoice(m) ? toStripe(label, 'invoice', m.invoice_url, true) : []),
+    ...toStripe(t('Manage your membership'), 'portal', m.portal_url, false),
+  ];
+}
+
+/** The way to the prices of a pass, if its offer leads to a sale by card. */
+export function otherPlans(href: string | undefined): Choice[] {
+  if (!href?.includes('/buy?sale=')) return [];
+  return [{ label: t('See all plans'), action: 'plans', href, main: false, run: () => undefined }];
 }

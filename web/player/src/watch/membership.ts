@@ -1,7 +1,7 @@
 // Replaces the warning that a pass ends, for a member whose payments go on or can.
 import type { Api } from '../api/api';
-import type { Library } from '../home/library';
-import { isRunning, membershipText, portalChoice } from '../pass/price';
+import { memberPass } from '../pass/member';
+import { canBeMended, isRunning, membershipText, portalChoice } from '../pass/price';
 import { make } from '../ui/dom';
 
 /** What to say about the pass that ends at a time; undefined if no membership pays for it. */
@@ -9,15 +9,15 @@ export async function describeMembership(
   api: Api,
   endsAt: string,
 ): Promise<{ content: (Node | string)[]; isUrgent: boolean } | undefined> {
-  const { passes } = await api.call<Library>('GET', '/v1/library');
-  const pass = passes.find((p) => p.membership && Date.parse(p.ends_at ?? '') === Date.parse(endsAt));
+  const pass = await memberPass(api, endsAt);
   const membership = pass?.membership;
   if (!isRunning(membership)) return undefined;
-  const links = portalChoice(membership).map((c) =>
+  const links = portalChoice(membership).flatMap((c) => [
+    ' ',
     make('a', { href: c.href ?? '', target: '_blank', rel: 'noopener' }, c.label),
-  );
+  ]);
   return {
-    content: [membershipText(membership, endsAt, pass?.ended), ' ', ...links],
-    isUrgent: membership.state !== 'active',
+    content: [membershipText(membership, endsAt, pass?.ended), ...links],
+    isUrgent: membership.state !== 'active' || canBeMended(membership),
   };
 }

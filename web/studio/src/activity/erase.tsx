@@ -55,7 +55,9 @@ export function Erase({ erased }: { erased?: () => void }): JSX.Element | null {
           ? t(
               'The wallet was erased. Allow lists keep it until you edit their gates, and running sessions until they end.',
             )
-          : t('This deletes its viewing history and unlinks it from sites. The viewer keeps their passes.')}
+          : t(
+              'This deletes its viewing history and unlinks it from sites. The viewer keeps their passes, and a member is still charged.',
+            )}
       </p>
       {wallet !== '' && !isAddress(wallet) && (
         <p class="note" role="status">

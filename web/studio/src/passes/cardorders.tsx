@@ -1,4 +1,4 @@
-// Orders that were paid by card: those of a customer's pass, and those that have no pass.
+// Orders that were paid by card: those of a customer's pass, and those that need attention.
 import type { JSX } from 'preact';
 import { amountText, priceText } from '../../../player/src/pass/price';
 import { call } from '../api';
@@ -13,6 +13,32 @@ import type { Schemas } from './pass';
 type Order = Schemas['CardOrder'];
 type Orders = Schemas['ListCardOrdersResponse'];
 
+/** Undefined if the state says enough. */
+function reasonText({ reason = '', paid_until }: Schemas['Membership']): string | undefined {
+  const until = { day: day(paid_until) };
+  const all: Record<string, string> = {
+    trial: t('Trial until {day}', until),
+    free_period: t('Not charged before {day}', until),
+    invoice_delayed: t('Invoice delayed'),
+    invoice_open: t('Invoice open'),
+    confirmation_needed: t('Payment not confirmed'),
+    unpaid: t('Unpaid, not retried'),
+    paused: t('Paused at Stripe'),
+    unknown: t('Unknown state'),
+  };
+  return all[reason];
+}
+
+function refundQuestion(o: Order): string {
+  const amount = { amount: amountText(o.amount) };
+  if (o.duplicate_of) return t('Refund {amount}? The customer keeps what the other order pays for.', amount);
+  if (!o.membership) return t('Refund {amount}? That takes the pass back.', amount);
+  return t(
+    'Refund the last payment of {amount}? That ends this membership, and its pass unless another order pays for it.',
+    amount,
+  );
+}
+
 function stateOf({ state, membership: m }: Order): [RingState, string] {
   if (state === 'unfulfilled') return ['cut', t('Paid, but no pass')];
   if (state === 'refunded') return ['no', t('Refunded')];
@@ -25,12 +51,33 @@ function stateOf({ state, membership: m }: Order): [RingState, string] {
     ending: ['idle', t('Cancelled, paid until {day}', until)],
     ended: ['no', t('Ended, paid until {day}', until)],
   };
-  return all[m.state];
+
+  const [ring, text] = all[m.state];
+  const goesOn = m.state === 'active' || m.state === 'past_due';
+  return [ring, goesOn ? (reasonText(m) ?? text) : text];
 }
 
-function Line({ order: o, changed }: { order: Order; changed: () => void }): JSX.Element {
-  const mayRefund = useMay('people:write') && !!o.stripe_payment && o.state !== 'refunded' && o.state !== 'disputed';
-  const mayRetry = useMay('videos:write') && o.state === 'unfulfilled';
+/** Who has placed an order, which only its link knows. */
+function Buyer({ order: o }: { order: Order }): JSX.Element | null {
+  const path = o.token_id ? `/v1/passes/${o.contract}/claim_links?q=${o.token_id}` : null;
+  const links = useLoad<Schemas['ListClaimLinksResponse']>(path).data?.claim_links;
+  const link = links?.find((l) => l.token_id === o.token_id);
+  return link ? <p class="pass-warning">{[link.name, link.email].filter(Boolean).join(' · ')}</p> : null;
+}
+
+interface LineProps {
+  order: Order;
+  changed: () => void;
+  namesBuyer?: boolean;
+}
+
+function Line({ order: o, changed, namesBuyer }: LineProps): JSX.Element {
+  const isOwner = useMay('people:write');
+  const mayRefund = isOwner && !!o.stripe_payment && o.state !== 'refunded' && o.state !== 'disputed';
+  const mayStop = isOwner && ['active', 'past_due'].includes(o.membership?.state ?? '');
+  const mayDismiss = isOwner && !!o.attention && o.attention !== 'unfulfilled';
+  const mayRetry = useMay('videos:write') && o.attention === 'unfulfilled';
+
   const act = useAct();
   const post = (verb: string) => (): void =>
     void act.run(() => call('POST', `/v1/card_orders/${o.id}:${verb}`)).then(changed);
@@ -40,11 +87,13 @@ function Line({ order: o, changed }: { order: Order; changed: () => void }): JSX
     day(o.created_at),
     o.refunded && o.state !== 'refunded' && t('{amount} refunded', { amount: amountText(o.refunded) }),
     o.test && t('Test'),
-    o.stripe_payment ?? o.id,
+    o.id,
+    o.stripe_payment,
   ];
   return (
     <li class="pass-line" aria-busy={act.busy}>
       <div>
+        {namesBuyer && <Buyer order={o} />}
         <p>{t('{price} by card', { price: o.membership ? priceText(o.membership) : amount })}</p>
         <p class="note pass-warning">{notes.filter(Boolean).join(' · ')}</p>
       </div>
@@ -61,16 +110,24 @@ function Line({ order: o, changed }: { order: Order; changed: () => void }): JSX
           <ConfirmButton
             class="plain flush"
             label={t('Refund')}
-            question={
-              o.membership
-                ? t('Refund the last payment of {amount}? That ends the membership, and takes the pass back.', {
-                    amount,
-                  })
-                : t('Refund {amount}? That takes the pass back.', { amount })
-            }
+            question={refundQuestion(o)}
             yes={t('Refund it')}
             does={post('refund')}
           />
+        )}
+        {mayStop && (
+          <ConfirmButton
+            class="plain flush"
+            label={t('Stop renewing')}
+            question={t('Stop charging this member? They keep the time that they have paid for.')}
+            yes={t('Stop it')}
+            does={post('stopRenewing')}
+          />
+        )}
+        {mayDismiss && (
+          <button type="button" class="plain flush" disabled={act.busy} onClick={post('dismiss')}>
+            {t('Mark as done')}
+          </button>
         )}
       </div>
       {o.detail && <p class="note">{sentence(o.detail)}</p>}
@@ -103,19 +160,37 @@ export function PaymentsFor({
   );
 }
 
-/** The paid orders without a pass, of one collection or of all. */
-export function Unfulfilled({ contract = '' }: { contract?: string }): JSX.Element | null {
-  const path = `/v1/card_orders?state=unfulfilled&page_size=10${contract && `&pass=${contract}`}`;
+/** What fails at Stripe, and the orders that need attention: those of one collection, or all. */
+export function CardTroubles({ contract = '' }: { contract?: string }): JSX.Element {
+  const path = `/v1/card_orders?attention=true&page_size=10${contract && `&pass=${contract}`}`;
   const list = useLoad<Orders>(useMay('sessions:read') ? path : null, 5_000);
-  if (!list.data?.total) return null;
+  const problem = useLoad<Schemas['Cards']>(contract ? null : '/v1/cards', 15_000).data?.problem;
   return (
     <>
-      <Notice sign="cut" bad title={t('{n} paid orders have no pass', { n: list.data.total })}>
-        {t('Remove the cause and try again, or refund. The origin also tries again every hour.')}
+      {problem && (
+        <Notice sign="cut" bad title={t('Payments by card have a problem')}>
+          {sentence(problem)}
+        </Notice>
+      )}
+      {list.data && list.data.total > 0 && <Flagged orders={list.data} changed={list.reload} />}
+    </>
+  );
+}
+
+function Flagged({ orders, changed }: { orders: Orders; changed: () => void }): JSX.Element {
+  const count = { n: orders.total };
+  const areAllWaiting = orders.card_orders.every((o) => o.attention === 'unfulfilled');
+  const title = areAllWaiting ? t('{n} paid orders have no pass', count) : t('{n} orders need attention', count);
+  return (
+    <>
+      <Notice sign="cut" bad title={title}>
+        {areAllWaiting
+          ? t('Remove the cause and try again, or refund. The origin also tries again every hour.')
+          : t('Nothing is refunded automatically.')}
       </Notice>
-      <ul class="sheet lower" aria-label={t('Paid, but no pass')}>
-        {list.data.card_orders.map((o) => (
-          <Line key={o.id} order={o} changed={list.reload} />
+      <ul class="sheet lower" aria-label={title}>
+        {orders.card_orders.map((o) => (
+          <Line key={o.id} order={o} changed={changed} namesBuyer />
         ))}
       </ul>
     </>

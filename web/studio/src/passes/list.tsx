@@ -9,7 +9,7 @@ import { go } from '../route';
 import { useMay } from '../signin/who';
 import { Failed, Fault, Skeleton } from '../ui/bits';
 import { useAct, useLoad } from '../use';
-import { Unfulfilled } from './cardorders';
+import { CardTroubles } from './cardorders';
 import { PassFigures } from './figures';
 import { Field, Picture, submit, useFollow } from './parts';
 import { type Collection, type Pass, type PassAt, pageOf, pathOf, type Schemas, same } from './pass';
@@ -55,7 +55,7 @@ export function PassList(): JSX.Element {
         )}
       </div>
       <PaymentNotices chains={payments} />
-      <Unfulfilled />
+      <CardTroubles />
       {making && <Create close={() => setMaking(false)} />}
       {chains.length === 0 && <p class="note lower">{t('To create passes here, ask the operator to sponsor them.')}</p>}
       <div class="sheet">

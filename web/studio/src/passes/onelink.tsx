@@ -3,6 +3,7 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { century } from '../../../player/src/pass/ending';
 import { call } from '../api';
+import { sentence } from '../errors';
 import { moment } from '../format';
 import { t } from '../lang';
 import { Copy, Fault } from '../ui/bits';
@@ -32,8 +33,13 @@ export const renewalOf = (l: Link, lasts: number): number =>
 /** Renews the pass of an order, and returns the sentence that says so. */
 export async function renew(contract: string, l: Link, seconds: number): Promise<string> {
   const body = { token_id: l.token_id, lasts_seconds: seconds };
-  const { expires_at } = await call<{ expires_at: string }>('POST', `/v1/passes/${contract}:renew`, body);
-  return t('The pass is being renewed until {when}.', { when: moment(expires_at) });
+  const { expires_at, warning } = await call<Schemas['RenewPassResponse']>(
+    'POST',
+    `/v1/passes/${contract}:renew`,
+    body,
+  );
+  const renewed = t('The pass is being renewed until {when}.', { when: moment(expires_at) });
+  return warning ? `${renewed} ${sentence(warning)}` : renewed;
 }
 
 /** The order that a typed text means. An email address stands for its buyer's order, which may have a shop's number. */

@@ -10,7 +10,7 @@ import { ShopLink } from '../site/shop';
 import { Copy, EmptyState, Failed, Fault, Notice, Skeleton } from '../ui/bits';
 import { Choose } from '../ui/files';
 import { useAct, useLoad } from '../use';
-import { Unfulfilled } from './cardorders';
+import { CardTroubles } from './cardorders';
 import { Holders } from './holders';
 import { Links } from './links';
 import { about } from './list';
@@ -63,7 +63,7 @@ export function PassPage({ id, part }: { id: string; part: string }): JSX.Elemen
         </div>
       </div>
       {pass.collection && <PaymentNotices chains={payments} />}
-      {pass.collection && <Unfulfilled contract={pass.contract} />}
+      {pass.collection && <CardTroubles contract={pass.contract} />}
       {seesPeople && pass.collection && <Kept pass={pass} />}
       <div class="two">
         <div>

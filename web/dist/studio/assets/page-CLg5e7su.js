@@ -1,1 +1,0 @@
-export{t as CustomerPage}from"./page-D4e17iKd.js";
