@@ -487,6 +487,21 @@ groups:
           summary: "{{ $value }} orders are paid by card, and have no pass"
           description: "'streamgate cards orders --state unfulfilled' says why. Remove the cause, or refund them."
           runbook_url: https://github.com/streamgate/streamgate/blob/main/docs/runbooks/payments.md#an-order-by-card-has-no-pass
+      - alert: StreamGateCardsAttention
+        expr: streamgate_cards_attention_orders - streamgate_cards_unfulfilled_orders > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} orders by card need attention"
+          description: "'streamgate cards orders --attention' says what to do, such as refunding a second payment."
+          runbook_url: https://github.com/streamgate/streamgate/blob/main/docs/runbooks/payments.md#an-order-by-card-needs-attention
+      - alert: StreamGateCardsProblem
+        expr: streamgate_cards_problems > 0
+        for: 15m
+        labels: {severity: critical}
+        annotations:
+          summary: Work at Stripe keeps failing
+          description: Sales may have stopped, or a former member may still be charged. 'streamgate cards show' says why.
+          runbook_url: https://github.com/streamgate/streamgate/blob/main/docs/runbooks/payments.md#stripe-cannot-be-read
       - alert: StreamGateCardsLag
         expr: streamgate_cards_lag_seconds > 1800
         labels: {severity: critical}

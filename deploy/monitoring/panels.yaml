@@ -319,10 +319,12 @@
           unit: percentunit
           queries:
             - {expr: "streamgate_passes_fullest_collection_ratio", legend: "{{instance}}"}
-        - title: How many orders by card have no pass?
-          about: They are paid, and their pass cannot come or is overdue.
+        - title: Do payments by card need attention?
+          about: Orders that somebody must look at, those of them that have no pass, and the reasons why work at Stripe fails.
           queries:
-            - {expr: "streamgate_cards_unfulfilled_orders", legend: "{{instance}}"}
+            - {expr: "streamgate_cards_attention_orders", legend: "{{instance}}: orders"}
+            - {expr: "streamgate_cards_unfulfilled_orders", legend: "{{instance}}: without a pass"}
+            - {expr: "streamgate_cards_problems", legend: "{{instance}}: problems"}
         - title: How late is the news from Stripe?
           about: How long the poll is overdue, or the oldest event has waited.
           unit: s

@@ -109,6 +109,22 @@ tests:
         exp_samples:
           - {labels: 'ALERTS{alertname="StreamGatePassesNearlyFull", alertstate="firing", instance="origin-1", severity="warning"}', value: 1}
 
+  - name: a buyer has paid twice, and Stripe refuses checkouts
+    interval: 1m
+    input_series:
+      - {series: 'streamgate_cards_unfulfilled_orders{instance="origin-1"}', values: "0x20"}
+      - {series: 'streamgate_cards_attention_orders{instance="origin-1"}', values: "0x14 1x5"}
+      - {series: 'streamgate_cards_problems{instance="origin-1"}', values: "1x20"}
+    promql_expr_test:
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 14m
+        exp_samples: []
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 16m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="StreamGateCardsAttention", alertstate="firing", instance="origin-1", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="StreamGateCardsProblem", alertstate="firing", instance="origin-1", severity="critical"}', value: 1}
+
   - name: a buyer and a burn wait
     interval: 1m
     input_series:
