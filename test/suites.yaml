@@ -328,7 +328,7 @@ suites:
     run: FROM=$EACH go test -vet=off -json -parallel 4 -timeout 30m -count=1 ./test/release/upgrade
 
   - name: test-cards
-    about: sales by card amid lost and forged events, a failing Stripe, kill -9 and restores; a year of 100 members; Stripe's schema; N=2, SEED, RUN
+    about: sales by card amid all that an owner can do at Stripe, lost and forged events, a failing Stripe, kill -9 and restores; a year of 100 members; Stripe's schema; N=2, SEED, RUN
     tier: test-all
     needs: [setup, setup-contracts, build]
     machine: idle
@@ -336,6 +336,7 @@ suites:
     run: |
       mock=github.com/stripe/stripe-mock@v0.203.0
       GOBIN=$PWD/test/artifacts/bin GOFLAGS=-trimpath go -C / install $mock
+      go test -vet=off -count=1 ./origin/shop -v -run "Test.*$RUN"
       go test -vet=off -count=1 -parallel 4 -timeout 30m ./test/faults/payments -v -run "TestCards.*$RUN" -seed ${SEED:-1} -runs ${N:-2} \
         -stripe-mock "$PWD/test/artifacts/bin/stripe-mock" -stripe-spec "$(go env GOMODCACHE)/$mock/embedded/openapi/spec3.json"
 
