@@ -29,6 +29,7 @@ type club struct {
 	chain   *instantChain
 	stripe  atomic.Pointer[simulator] // the one that answers now
 	written due.Signal                // by cards
+	passes  *passes.Service
 	cards   *cards.Service
 	stop    func()
 
@@ -53,20 +54,23 @@ func newClub(b *testing.B) *club {
 	c.must(err)
 	b.Cleanup(func() { c.must(c.db.Close()) })
 
-	var p *passes.Service
-	p, c.cards = c.load()
-	ctx, cancel := context.WithCancel(b.Context())
+	c.start()
+	c.startSale()
+	return c
+}
+
+func (c *club) start() {
+	c.passes, c.cards = c.load()
+
+	ctx, cancel := context.WithCancel(c.b.Context())
 	var running errgroup.Group
-	running.Go(func() error { return p.Run(ctx) })
+	running.Go(func() error { return c.passes.Run(ctx) })
 	running.Go(func() error { return c.cards.Run(ctx) })
 	c.stop = func() {
 		cancel()
 		c.must(running.Wait())
 	}
-	b.Cleanup(c.stop)
-
-	c.startSale(p)
-	return c
+	c.b.Cleanup(c.stop)
 }
 
 // load reads the shop from the database, as an origin does when it starts.
@@ -91,10 +95,10 @@ func (c *club) load() (*passes.Service, *cards.Service) {
 	return p, s
 }
 
-func (c *club) startSale(p *passes.Service) {
-	_, err := p.Collections.Create(passes.NewCollection{Name: "Club", Lasts: int64(30 * day / time.Second)})
+func (c *club) startSale() {
+	_, err := c.passes.Collections.Create(passes.NewCollection{Name: "Club", Lasts: int64(30 * day / time.Second)})
 	c.must(err)
-	c.await("the collection", func() bool { return p.Collections.List()[0].State == passes.Done })
+	c.await("the collection", func() bool { return c.passes.Collections.List()[0].State == passes.Done })
 
 	c.must(c.cards.Connect(c.b.Context(), fakestripe.Key, false))
 	c.webhookSecret = c.stripe.Load().WebhookSecrets()["https://localhost"+cards.WebhookPath]

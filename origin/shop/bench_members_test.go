@@ -3,21 +3,23 @@ package shop_test
 import (
 	"flag"
 	"fmt"
+	"regexp"
 	"runtime"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/node/demo/fakestripe"
 	"github.com/streamgate/streamgate/origin/shop/cards"
+	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
 var benchMembers = flag.Int("members", 50_000, "members of the larger shop in BenchmarkMembers; the smaller one has a tenth")
 
 const (
 	timedMembers = 500 // of each shop
-	seededAtOnce = 10
 	maxSlowdown  = 1.5
 )
 
@@ -67,19 +69,46 @@ type clubMember struct {
 	stripe *simulator // that has her subscription
 }
 
-func (c *club) seed(members int) {
-	for c.members < members {
-		c.replaceStripe()
-		var some []clubMember
-		for range seededAtOnce {
-			some = append(some, c.join())
-		}
+// idStart matches the first characters of an order's id, and of Stripe's ids.
+var idStart = regexp.MustCompile(`\b(card-|(?:cs_test|sub|in|pi)_)[a-z0-9]{6}`)
 
-		for _, m := range some {
-			c.awaitPaidMonth(m)
+// seed has one member join, and copies her stored order for the others, which is far quicker. Their passes are minted.
+func (c *club) seed(members int) {
+	c.awaitPaidMonth(c.join())
+	c.awaitEvents()
+	first := c.cards.Orders(cards.Filter{})[0]
+	bucket := c.db.Bucket("cards")
+	row, err := bucket.Get([]byte("order/" + first.ID))
+	c.must(err)
+
+	for c.members < members {
+		buyer, to := c.nextBuyer()
+		numbered := fmt.Sprintf("${1}%06d", c.members)
+		n := passes.NewOrder{ID: idStart.ReplaceAllString(first.ID, numbered), Name: buyer.Name, Email: buyer.Email, PaidUntil: time.Now().Add(month)}
+		pass, err := c.passes.Checkouts.Fulfil(course, passes.Paid{NewOrder: n, To: to})
+		c.must(err)
+
+		copied := strings.ReplaceAll(idStart.ReplaceAllString(string(row), numbered), first.Token, pass.Token)
+		c.must(bucket.Put([]byte("order/"+n.ID), []byte(copied)))
+		if c.members%100 == 0 || c.members == members {
+			c.await("the mintings", func() bool { return c.passes.Collections.List()[0].Given.Done == c.members })
 		}
-		c.awaitEvents()
 	}
+
+	c.stop()
+	c.start()
+	c.await("the first poll", func() bool { return !c.cards.Status().PolledAt.IsZero() })
+	c.awaitEvents()
+	if n := len(c.cards.Orders(cards.Filter{State: cards.Fulfilled})); n != members {
+		c.b.Fatalf("%d fulfilled orders, want %d", n, members)
+	}
+}
+
+func (c *club) nextBuyer() (_ fakestripe.Buyer, to passes.Recipient) {
+	c.members++
+	name := fmt.Sprint("member", c.members)
+	copy(to.Wallet[:], name)
+	return fakestripe.Buyer{Name: name, Email: name + "@yard.example"}, to
 }
 
 func (c *club) timeCheckout() (clubMember, time.Duration) {
@@ -105,16 +134,13 @@ func (c *club) timeRenewal(m clubMember) time.Duration {
 
 // join starts a checkout for a new wallet, and pays.
 func (c *club) join() clubMember {
-	c.members++
-	name := fmt.Sprint("member", c.members)
-	n := cards.NewCheckout{Sale: c.sale}
-	copy(n.To.Wallet[:], name)
-
-	checkout, err := c.cards.Checkout(c.b.Context(), n)
+	buyer, to := c.nextBuyer()
+	checkout, err := c.cards.Checkout(c.b.Context(), cards.NewCheckout{Sale: c.sale, To: to})
 	c.must(err)
-	c.must(c.stripe.Load().Pay(checkout.URL, fakestripe.Buyer{Name: name, Email: name + "@yard.example"}))
+
+	c.must(c.stripe.Load().Pay(checkout.URL, buyer))
 	c.deliverEvents()
-	return clubMember{n.To.Wallet, checkout.Secret, c.stripe.Load()}
+	return clubMember{to.Wallet, checkout.Secret, c.stripe.Load()}
 }
 
 func (c *club) deliverEvents() {
