@@ -19,11 +19,12 @@ func TestRefundedPassIsBurntWhenItsManualRenewalEnds(t *testing.T) {
 		_, err = w.passes.Holders.Renew(w.t.Context(), course, number, 0)
 		w.do(err)
 		w.act(w.cards.Refund, p)
-		w.wait(day)
 		w.wantAccess(p, true)
 
-		w.skip(3 * month)
-		w.wait(day)
+		for range 4 { // after a longer jump, the origin would read all orders anyway
+			w.skip(20 * day)
+			w.wait(2 * day)
+		}
 		w.want(p, cards.Refunded, 0)
 		w.wantAttention(p, "")
 	})
@@ -33,11 +34,15 @@ func TestInvoicePaidAfterItsPeriodNeedsAttention(t *testing.T) {
 	simulate(t, setup{}, func(w *world) {
 		sale := w.sell("month")
 		first := w.bought(sale)
+		link := w.linkOf(first)
 		w.do(w.stripe.SetDeclines(first.URL, true))
 		w.skip(3 * month)
 		w.do(w.stripe.PayInvoice(first.URL))
 
-		w.changed(first, sale) // which extends the same token, for other money
+		second, err := w.try(cards.NewCheckout{Sale: sale, To: passes.Recipient{Wallet: first.wallet}, Replaces: link})
+		w.must(err)
+		w.pay(second) // which extends the same token, for other money
+		w.wait(blockTime)
 		w.act(w.cards.Settle, first)
 		w.wantAttention(first, "paid_without_pass")
 	})

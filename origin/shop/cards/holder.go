@@ -94,7 +94,7 @@ func (h *holder) facts() (all []entitlement.Facts) {
 func (o order) facts() entitlement.Facts {
 	extends := o.Subscription.IsRenewal || o.PassOrder != o.ID
 	return entitlement.Facts{ID: o.ID, PaidAt: o.PaidAt, Replaces: o.Replaces, IsOwed: o.isOwed() && extends,
-		RenewedUntil: o.Subscription.RenewedUntil, Payment: o.Money, Subscription: o.Subscription.Subscription}
+		Payment: o.Money, Subscription: o.Subscription.Subscription}
 }
 
 func tokenOf(passOrder string, pass *passes.Holding) entitlement.Token {

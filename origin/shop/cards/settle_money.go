@@ -36,6 +36,24 @@ func (st *settlement) readMoney(ctx context.Context, named string) error {
 			return err
 		}
 	}
+
+	isAnyBack := o.Money.IsDisputed || o.Refunded > 0
+	if isAnyBack && o.Subscription.IsRenewal {
+		return st.readBilledUntil(ctx)
+	}
+	return nil
+}
+
+// readBilledUntil asks Stripe, because a restored database has forgotten how far it has extended the pass.
+func (st *settlement) readBilledUntil(ctx context.Context) error {
+	var end stripe.Time
+	for in, err := range st.api.Invoices(ctx, st.session.Subscription.ID) {
+		if err != nil {
+			return err
+		}
+		end = max(end, in.Period().End)
+	}
+	st.order.Money.BilledUntil = end.UTC()
 	return nil
 }
 

@@ -24,8 +24,6 @@ type Facts struct {
 	IsFree   bool          // a gift, or a pass from a free sale
 	IsOwed   bool          // a payment is to extend its token, and has not yet
 	Replaces string        // an order whose link its buyer has shown
-	// RenewedUntil is how far its token was extended for it. After a change of plan, that may be beyond its period.
-	RenewedUntil time.Time
 
 	Token        Token
 	Payment      Payment
@@ -56,6 +54,10 @@ type Payment struct {
 	DisputeWon   bool   `json:"dispute_won,omitempty"`
 	RefundFailed bool   `json:"refund_failed,omitempty"`
 	Unknown      string `json:"unknown,omitempty"` // describes a refund or a dispute in a state that we do not know
+
+	// BilledUntil is the latest end of any of her periods, which after a change of plan need not be the last one's. It is
+	// only set once money has gone back.
+	BilledUntil time.Time `json:"billed_until,omitzero"`
 }
 
 // IsReversed reports whether the money has gone back.

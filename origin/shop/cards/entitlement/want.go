@@ -65,7 +65,7 @@ func (h holder) wantToken(t Token) WantedToken {
 		areAllCut = areAllCut && f.isCut()
 		if f.isCut() {
 			granted := later(f.end(h.now), later(f.Payment.ChargedUntil, f.Subscription.PeriodEnd))
-			unpaidUntil = later(unpaidUntil, later(granted.Add(Grace), f.RenewedUntil))
+			unpaidUntil = later(unpaidUntil, later(granted, f.Payment.BilledUntil).Add(Grace))
 		}
 	}
 	if !t.Expires.IsZero() && t.Expires.Before(unpaidUntil) {
