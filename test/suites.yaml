@@ -327,6 +327,18 @@ suites:
     each: deploy/release.sh older
     run: FROM=$EACH go test -vet=off -json -parallel 4 -timeout 30m -count=1 ./test/release/upgrade
 
+  - name: test-shop-model
+    about: N=2000 random histories of two years of sales by card, starting with SEED, against an independent ledger; three planted faults
+    tier: test-all
+    needs: [setup]
+    machine: shared
+    all_cores: true
+    once: true
+    run: |
+      set -o pipefail
+      GOGC=400 go test -vet=off -count=1 -timeout 30m ./origin/shop -v -run 'TestModel$|TestPlantedFaults' -plant -seed ${SEED:-1} -histories ${N:-2000} |
+        grep -Ev '^=== |--- (PASS|SKIP): TestModel/|enough histories'
+
   - name: test-cards
     about: sales by card amid all that an owner can do at Stripe, lost and forged events, a failing Stripe, kill -9 and restores; a year of 100 members; Stripe's schema; N=2, SEED, RUN
     tier: test-all
