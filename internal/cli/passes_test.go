@@ -129,6 +129,16 @@ func TestWarningsAboutLinksGoToStandardError(t *testing.T) {
 	}
 }
 
+func TestPassesListWarnsOfANearlyFullCollection(t *testing.T) {
+	answer := func(w http.ResponseWriter, _ *http.Request) {
+		fmt.Fprint(w, `{"passes":[{"name":"Crew"},{"name":"Club","warning":"nearly full"}]}`)
+	}
+	code, out, errs := call(t, answer, "passes", "list")
+	if code != ExitDone || !strings.Contains(out, "Club") || errs != "warning: Club: nearly full\n" {
+		t.Errorf("%d %q %q", code, out, errs)
+	}
+}
+
 func TestPassesPaymentsPrintsFiguresAndRemedies(t *testing.T) {
 	const body = `{"chains":[{"chain":137,"account":"0xPayer","balance_wei":"20000000000000000000",
 		"reserve_wei":"10000000000000000","pass_cost_wei":"100000000000000","daily_limit_wei":"1000000000000000000",

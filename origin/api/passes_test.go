@@ -83,6 +83,17 @@ func TestSaleThatCouldNotMintIsNotPrepared(t *testing.T) {
 	}
 }
 
+func TestNearlyFullCollectionHasAWarning(t *testing.T) {
+	w := open(t, cluster{})
+	w.want(202, nil, "POST", clonedPath+"/sales", `{"price_wei":"0","number":79999}`)
+	if a := w.want(200, nil, "GET", clonedPath, ""); strings.Contains(string(a.Bytes), "warning") {
+		t.Errorf("%s", a.Bytes)
+	}
+
+	w.want(202, nil, "POST", clonedPath+":give", `{"wallets":["`+ada+`"]}`)
+	w.wantProblem(200, `"warning":"80000 of at most 100000 passes`, "GET", clonedPath, "")
+}
+
 func TestPassesAreMadeAndGiven(t *testing.T) {
 	w := open(t, cluster{})
 	var made, given, list map[string]any

@@ -3,6 +3,9 @@
 package shop
 
 import (
+	"encoding/json"
+	"fmt"
+	"net/url"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -45,21 +48,36 @@ the operator's key signs and pays, within its daily limit.`,
 		}}
 	create.Flags().StringVar(&symbol, "symbol", "", "short name (default: the first letters of NAME)")
 	create.Flags().StringVar(&recovery, "recovery", "", "`mail` lets buyers move their pass to a new passkey by email (default: off)")
-	create.Flags().Uint64Var(&supply, "supply", 0, "maximum number of passes; 0 for no limit")
+	create.Flags().Uint64Var(&supply, "supply", 0, "maximum number of passes; 0 for the limit of 100,000")
 	create.Flags().Uint64Var(&chain, "chain", 0, "`ID` of the chain (default: the first on which the operator pays)")
 	create.Flags().DurationVar(&lasts, "lasts", 0, "how long a pass is valid under an erc5643 rule (default: for ever)")
 	profile = NewProfileFlags(create, false)
 
-	list := kit.ListCmd(api, &cobra.Command{Use: "list", Short: "List the collections that were made here, newest first", Args: cobra.NoArgs,
-		Example: "  streamgate passes list"}, "/v1/passes", "passes", "contract", "name", "state", "detail")
 	wallets := kit.ListCmd(api, &cobra.Command{Use: "wallets CONTRACT", Short: "List the status of each pass", Args: cobra.ExactArgs(1),
 		Example: "  streamgate passes wallets 0xe7f1…"}, "/v1/passes/%s/wallets", "wallets", "token_id", "wallet", "state", "detail")
-	parent.AddCommand(create, passesRetryCmd(api), passesGiveCmd(api), list, wallets,
+	parent.AddCommand(create, passesRetryCmd(api), passesGiveCmd(api), passesListCmd(api), wallets,
 		passesHoldersCmd(api), passesRenewCmd(api), passesTakeBackCmd(api), passesReplaceCmd(api),
 		passesLinkCmd(api), passesLinksCmd(api), passesCancelCmd(api), passesOrdersCmd(api),
 		passesSellCmd(api), passesSalesCmd(api), passesEndSaleCmd(api), passesOfferCmd(api),
 		passesPaymentsCmd(api), passesMailCmd(api), passesRecoveryCmd(api), passesProfileCmd(api))
 	return parent
+}
+
+func passesListCmd(api *kit.API) *cobra.Command {
+	printWarnings := func(fields map[string]json.RawMessage, _ url.Values) error {
+		var page []struct{ Name, Warning string }
+		_ = json.Unmarshal(fields["passes"], &page) // the list reports a malformed page
+		for _, c := range page {
+			if c.Warning != "" {
+				fmt.Fprintln(api.Err, "warning:", kit.Printable(c.Name+": "+c.Warning))
+			}
+		}
+		return nil
+	}
+
+	cmd := &cobra.Command{Use: "list", Short: "List the collections that were made here, newest first", Args: cobra.NoArgs,
+		Example: "  streamgate passes list"}
+	return kit.ListCmdWith(api, cmd, client.Query{Path: "/v1/passes", Name: "passes", Page: printWarnings}, "contract", "name", "state", "detail")
 }
 
 func passesRetryCmd(api *kit.API) *cobra.Command {

@@ -34,12 +34,13 @@ type collectionBody struct {
 	Left     int    `json:"left"`
 	Picture  bool   `json:"has_picture"`
 	Recovery string `json:"recovery,omitempty"`
+	Warning  string `json:"warning,omitempty"`
 
 	Profile *passes.ProfileStatus `json:"profile,omitempty"`
 }
 
 func (s *Handlers) collectionOf(c passes.Collection) collectionBody {
-	out := collectionBody{Collection: c, Contract: evm.Checksum(c.Contract), Left: c.Left,
+	out := collectionBody{Collection: c, Contract: evm.Checksum(c.Contract), Left: c.Left, Warning: c.Warning,
 		Picture: s.Labels.HasPicture(c.Contract), Profile: c.Profile}
 	if c.RecoveryByMail {
 		out.Recovery = "mail"

@@ -3572,7 +3572,7 @@ export interface components {
             name: string;
             /** @description The default is the first letters of the name. */
             symbol?: string;
-            /** @description The most passes there will be. 0 for no limit. */
+            /** @description The most passes there will be, up to 100,000. 0 for that limit. */
             supply?: number;
             /** @description The default is the first on which the operator pays. */
             chain?: number;
@@ -5399,7 +5399,7 @@ export interface components {
             chain: number;
             name: string;
             symbol: string;
-            /** @description Missing if there is no limit. */
+            /** @description Missing if only the limit of 100,000 passes applies. */
             supply?: number;
             /** @enum {string} */
             state: "waiting" | "sent" | "done" | "failed";
@@ -5429,6 +5429,8 @@ export interface components {
             recovery?: "mail";
             /** @description Missing for a collection from before release 0.5. */
             profile?: components["schemas"]["PassProfile"];
+            /** @description What to do about a collection that has reached 80 % of the limit on passes, or on records. */
+            warning?: string;
         };
         /** @description What wallets and marketplaces read about a collection. */
         PassProfile: {
@@ -5535,7 +5537,7 @@ export interface components {
             holders: components["schemas"]["PassHolder"][];
             /** @description On all pages. */
             total: number;
-            /** @description False while no watcher has indexed the contract, or above 20,000 tokens. Sold passes may then be missing. */
+            /** @description False while no watcher has indexed the contract, or above about 100,000 tokens. Sold passes may then be missing. */
             complete: boolean;
             /** @description Missing on the last page. */
             next_page_token?: string;

@@ -33,7 +33,7 @@ type PassCollection struct {
 	Chain    uint64                 `protobuf:"varint,2,opt,name=chain,proto3" json:"chain,omitempty"`
 	Name     string                 `protobuf:"bytes,3,opt,name=name,proto3" json:"name,omitempty"`
 	Symbol   string                 `protobuf:"bytes,4,opt,name=symbol,proto3" json:"symbol,omitempty"`
-	// Missing if there is no limit.
+	// Missing if only the limit of 100,000 passes applies.
 	Supply *uint64 `protobuf:"varint,5,opt,name=supply,proto3,oneof" json:"supply,omitempty"`
 	State  string  `protobuf:"bytes,6,opt,name=state,proto3" json:"state,omitempty"`
 	// Why it waits or failed.
@@ -52,7 +52,9 @@ type PassCollection struct {
 	// Missing if buyers cannot recover their passes by themselves.
 	Recovery *string `protobuf:"bytes,15,opt,name=recovery,proto3,oneof" json:"recovery,omitempty"`
 	// Missing for a collection from before release 0.5.
-	Profile       *PassProfile `protobuf:"bytes,16,opt,name=profile,proto3,oneof" json:"profile,omitempty"`
+	Profile *PassProfile `protobuf:"bytes,16,opt,name=profile,proto3,oneof" json:"profile,omitempty"`
+	// What to do about a collection that has reached 80 % of the limit on passes, or on records.
+	Warning       *string `protobuf:"bytes,17,opt,name=warning,proto3,oneof" json:"warning,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -197,6 +199,13 @@ func (x *PassCollection) GetProfile() *PassProfile {
 		return x.Profile
 	}
 	return nil
+}
+
+func (x *PassCollection) GetWarning() string {
+	if x != nil && x.Warning != nil {
+		return *x.Warning
+	}
+	return ""
 }
 
 // What wallets and marketplaces read about a collection.
@@ -539,7 +548,7 @@ type CreatePassesRequest struct {
 	Name  string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
 	// The default is the first letters of the name.
 	Symbol string `protobuf:"bytes,2,opt,name=symbol,proto3" json:"symbol,omitempty"`
-	// The most passes there will be. 0 for no limit.
+	// The most passes there will be, up to 100,000. 0 for that limit.
 	Supply uint64 `protobuf:"varint,3,opt,name=supply,proto3" json:"supply,omitempty"`
 	// The default is the first on which the operator pays.
 	Chain uint64 `protobuf:"varint,4,opt,name=chain,proto3" json:"chain,omitempty"`
@@ -1485,7 +1494,7 @@ var File_streamgate_api_v1_pass_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_pass_proto_rawDesc = "" +
 	"\n" +
-	"\x1cstreamgate/api/v1/pass.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x19google/api/httpbody.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xbb\x06\n" +
+	"\x1cstreamgate/api/v1/pass.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x19google/api/httpbody.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xe6\x06\n" +
 	"\x0ePassCollection\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12\x14\n" +
@@ -1508,7 +1517,8 @@ const file_streamgate_api_v1_pass_proto_rawDesc = "" +
 	"hasPicture\x88\x01\x01\x12+\n" +
 	"\brecovery\x18\x0f \x01(\tB\n" +
 	"\x8a\xe7\x18\x06\x12\x04mailH\x06R\brecovery\x88\x01\x01\x12=\n" +
-	"\aprofile\x18\x10 \x01(\v2\x1e.streamgate.api.v1.PassProfileH\aR\aprofile\x88\x01\x01\x1aM\n" +
+	"\aprofile\x18\x10 \x01(\v2\x1e.streamgate.api.v1.PassProfileH\aR\aprofile\x88\x01\x01\x12\x1d\n" +
+	"\awarning\x18\x11 \x01(\tH\bR\awarning\x88\x01\x01\x1aM\n" +
 	"\x05Given\x12\x18\n" +
 	"\awaiting\x18\x01 \x01(\x05R\awaiting\x12\x12\n" +
 	"\x04done\x18\x02 \x01(\x05R\x04done\x12\x16\n" +
@@ -1521,7 +1531,9 @@ const file_streamgate_api_v1_pass_proto_rawDesc = "" +
 	"\f_has_pictureB\v\n" +
 	"\t_recoveryB\n" +
 	"\n" +
-	"\b_profile\"\x87\x02\n" +
+	"\b_profileB\n" +
+	"\n" +
+	"\b_warning\"\x87\x02\n" +
 	"\vPassProfile\x12%\n" +
 	"\vdescription\x18\x01 \x01(\tH\x00R\vdescription\x88\x01\x01\x12(\n" +
 	"\x05owner\x18\x02 \x01(\tB\r\x8a\xe7\x18\t\n" +

@@ -230,7 +230,7 @@ type ListPassHoldersResponse struct {
 	Holders []*PassHolder          `protobuf:"bytes,1,rep,name=holders,proto3" json:"holders,omitempty"`
 	// On all pages.
 	Total int32 `protobuf:"varint,2,opt,name=total,proto3" json:"total,omitempty"`
-	// False while no watcher has indexed the contract, or above 20,000 tokens. Sold passes may then be missing.
+	// False while no watcher has indexed the contract, or above about 100,000 tokens. Sold passes may then be missing.
 	Complete bool `protobuf:"varint,3,opt,name=complete,proto3" json:"complete,omitempty"`
 	// Missing on the last page.
 	NextPageToken *string `protobuf:"bytes,4,opt,name=next_page_token,json=nextPageToken,proto3,oneof" json:"next_page_token,omitempty"`

@@ -2,6 +2,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { absent, call } from '../api';
+import { sentence } from '../errors';
 import { nameOf, useContracts } from '../gate/names';
 import { t } from '../lang';
 import { to } from '../route';
@@ -63,6 +64,11 @@ export function PassPage({ id, part }: { id: string; part: string }): JSX.Elemen
         </div>
       </div>
       {pass.collection && <PaymentNotices chains={payments} />}
+      {pass.collection?.warning && (
+        <Notice sign="idle" title={t('This pass is running out of room')}>
+          {sentence(pass.collection.warning)}
+        </Notice>
+      )}
       {pass.collection && <CardTroubles contract={pass.contract} />}
       {seesPeople && pass.collection && <Kept pass={pass} />}
       <div class="two">
