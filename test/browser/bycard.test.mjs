@@ -286,6 +286,10 @@ step('she cancels from her library, runs out, and joins again with the same pass
 
 step('on another device, her link leads to the yearly plan, which ends the monthly charge', async () => {
   const tablet = await newPhone();
+  await member.page.goto(demo.edges[0]);
+  await follow(tablet, 'See all plans', member.page);
+  await tablet.reads('To change plans, open the link of your pass');
+
   await tablet.page.goto(memberLink);
   await follow(tablet, 'See all plans');
   await tablet.reads('those days are not credited');

@@ -57,10 +57,7 @@ class BuyPage {
   private draw(): void {
     const { sale, price } = this;
     if (this.busy) return;
-    const status = this.member?.status() ?? [];
-    const lacksLink = this.refusal === '/membership' && status.length === 0;
-    const portal = lacksLink ? portalChoice(sale) : [];
-    const theirs = [...status, secondary([...portal, ...ownPass(this.ownLink)])];
+    const theirs = [...this.status(), secondary(ownPass(this.ownLink))];
 
     // On a new phone, a customer looks like a stranger, and would otherwise pay again with a new passkey.
     const recovery = lostLink();
@@ -70,6 +67,15 @@ class BuyPage {
     } else if (sale.sold_out && !price.every)
       show('no', sale.pass_name, note(t('The passes are sold out.')), ...theirs, ...recovery);
     else show('', sale.pass_name, ...theirs, ...this.terms(price), ...this.ways(price), ...recovery);
+  }
+
+  /** A member whose link this browser lacks must not take the ways below for a change of plan. */
+  private status(): HTMLElement[] {
+    if (this.member?.isRunning) return this.member.status();
+    if (!query.has('member') && this.refusal !== '/membership') return [];
+
+    const text = t('To change plans, open the link of your pass, or cancel your membership first.');
+    return [make('p', { class: 'notice' }, text), secondary(portalChoice(this.sale))];
   }
 
   private terms(price: Price): HTMLElement[] {
@@ -108,10 +114,8 @@ class BuyPage {
 
   private ways(price: Price): Node[] {
     const { member } = this;
-    if (!member) return this.waysToPay(price);
-
-    const theirs = member.offer(price, () => void this.pay(price, async () => ({})));
-    if (!member.isRunning) return [...theirs, ...this.waysToPay(price)];
+    const theirs = member?.offer(price, () => void this.pay(price, async () => ({}))) ?? [];
+    if (!member?.isRunning && !query.has('member')) return [...theirs, ...this.waysToPay(price)];
     return [...theirs, fold(t('Buy a second pass'), view.problem !== '' || hasTyped(), ...this.waysToPay(price))];
   }
 
@@ -190,12 +194,7 @@ class BuyPage {
       '/sale': t('This sale has ended.'),
       '/supply': t('The passes are sold out.'),
       '/pass': t('You already have this pass. Go back to the video, and sign in.'),
-      '/membership': together(
-        t('You are already a member. If a payment has failed, update your card.'),
-        this.member?.isRunning
-          ? ''
-          : t('To change plans, open the link of your pass, or cancel your membership first.'),
-      ),
+      '/membership': t('You are already a member. If a payment has failed, update your card.'),
       '/replaces': t('Your plan cannot be changed to this one now.'),
     };
     const other =

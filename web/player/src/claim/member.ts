@@ -1,6 +1,7 @@
 // A member on the page of a sale: they mend a payment, change plans or join again. Their link proves who they are.
 import { t } from '../lang';
 import { canBeMended, dayOf, isRunning, type Membership, membershipText, portalChoice, priceText } from '../pass/price';
+import { short } from '../text/short';
 import { together } from '../text/words';
 import { make } from '../ui/dom';
 import type { Price, Sale } from './checkout';
@@ -47,10 +48,9 @@ export class Member {
     return this.membership.state === 'active' && price.every === this.membership.every;
   }
 
-  /** How their membership stands, and the ways to Stripe. */
+  /** How a running membership stands, and the ways to Stripe. */
   status(): HTMLElement[] {
     const { membership: m, claim } = this;
-    if (!this.isRunning) return [];
     const text = membershipText(m, claim.ends_at, claim.ended);
     return [make('p', { class: canBeMended(m) ? 'notice' : 'soft' }, text), choices(portalChoice(m))];
   }
@@ -77,6 +77,14 @@ export class Member {
 
     const label = price.every === m.every ? t('Join again') : t('Change to {price}', { price: priceText(price) });
     const button = { label, action: 'change-plan', main: !canBeMended(m), run: buy };
-    return [...(terms ? [make('p', { class: 'notice' }, terms)] : []), choices([button])];
+    return [...(terms ? [make('p', { class: 'notice' }, terms)] : []), choices([button]), note(this.destination())];
+  }
+
+  /** The link may be that of a gift which this browser has bought. */
+  private destination(): string {
+    const { passkey, wallet = '' } = this.claim;
+    return passkey
+      ? t('This is for the same passkey as before.')
+      : t('This is for the wallet {wallet}.', { wallet: short(wallet) });
   }
 }

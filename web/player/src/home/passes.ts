@@ -28,7 +28,11 @@ function memberItem(pass: HeldPass, m: Membership): HTMLElement {
     canBeMended(m) ? { class: 'soon' } : {},
     make('h3', { dir: 'auto' }, pass.name),
     make('p', {}, membershipText(m, pass.ends_at, pass.ended)),
-    make('div', { class: 'buttons' }, ...[...portalChoice(m), ...otherPlans(pass.link?.url)].map(button)),
+    make(
+      'div',
+      { class: 'buttons' },
+      ...[...portalChoice(m), ...otherPlans(pass.link && `${pass.link.url}&member`)].map(button),
+    ),
   );
 }
 

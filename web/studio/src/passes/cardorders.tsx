@@ -29,6 +29,10 @@ function reasonText({ reason = '', paid_until }: Schemas['Membership']): string 
   return all[reason];
 }
 
+/** Stripe retries a failed payment even after a cancellation for the end of the period. */
+const isCharged = ({ membership: m }: Order): boolean =>
+  m?.state === 'active' || m?.state === 'past_due' || m?.reason === 'payment_failed';
+
 function refundQuestion(o: Order): string {
   const amount = { amount: amountText(o.amount) };
   if (o.duplicate_of) return t('Refund {amount}? The customer keeps what the other order pays for.', amount);
@@ -74,7 +78,7 @@ interface LineProps {
 function Line({ order: o, changed, namesBuyer }: LineProps): JSX.Element {
   const isOwner = useMay('people:write');
   const mayRefund = isOwner && !!o.stripe_payment && o.state !== 'refunded' && o.state !== 'disputed';
-  const mayStop = isOwner && ['active', 'past_due'].includes(o.membership?.state ?? '');
+  const mayStop = isOwner && isCharged(o);
   const mayDismiss = isOwner && !!o.attention && o.attention !== 'unfulfilled';
   const mayRetry = useMay('videos:write') && o.attention === 'unfulfilled';
 

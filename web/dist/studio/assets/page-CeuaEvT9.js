@@ -1,0 +1,1 @@
+export{t as CustomerPage}from"./page-DLI8g054.js";
