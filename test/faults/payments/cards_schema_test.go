@@ -30,17 +30,22 @@ var (
 )
 
 // callsOfStripe is how many different calls origin/shop/cards/stripe makes. The stand-in answers no others.
-const callsOfStripe = 19
+const callsOfStripe = 24
 
 // useEveryCall has the origin make each kind of request.
 func (w *cardWorld) useEveryCall() {
 	once := w.bought(w.sell("--price", "9 EUR", "--tax", "--promotion-codes"))
 	member := w.bought(w.sell("--price", "90 EUR", "--every", "year", "--tax"))
 	w.run("cards", "refund", once.id())
+	stopped := w.bought(w.sell("--price", "9 EUR", "--every", "month"))
+	w.must(w.stripe.AttachSchedule(stopped.URL))
+	w.run("cards", "stop-renewing", stopped.id())
+
+	w.must(w.stripe.AddItems(member.URL, 12, 100))
 	w.skip(367 * day)
 	w.must(w.stripe.Dispute(w.stripe.PaymentsOf(member.URL)[0], "needs_response"))
 	w.origin.Config.Origin.Cards.PollInterval = time.Second
-	w.restart()
+	w.moveOrigin()
 	w.awaitCardOrder(member, "disputed")
 	w.awaitMembership(member, model.MembershipEnded)
 	w.run("cards", "disconnect")
@@ -74,7 +79,7 @@ func TestCardsRequestsFitStripesSchema(t *testing.T) {
 	w.must(json.Unmarshal(raw, &spec))
 	w.origin.Kill() // so that it adds no exchange
 	for _, e := range w.exchanges {
-		call := e.request.Method + " " + regexp.MustCompile(`/(cs|pi|sub|we)_\w+`).ReplaceAllString(e.request.URL.Path, "/ID")
+		call := e.request.Method + " " + regexp.MustCompile(`/(cs|pi|sub|we|in|bpc)_\w+`).ReplaceAllString(e.request.URL.Path, "/ID")
 		form, _ := url.ParseQuery(e.request.URL.RawQuery + "&" + string(e.body))
 		calls[call], shapes[fmt.Sprint(call, slices.Sorted(maps.Keys(form)))] = true, true
 		if status, says := w.replay(mock, e, ""); status != http.StatusOK {
