@@ -3,6 +3,7 @@ package shop_test
 import (
 	"flag"
 	"fmt"
+	"math/rand/v2"
 	"regexp"
 	"runtime"
 	"slices"
@@ -31,17 +32,17 @@ func BenchmarkMembers(b *testing.B) {
 	clubs := [2]*club{small, large}
 	b.Logf("%d members against %d", large.members, small.members)
 
-	// The shops take turns, so that other work on the machine slows both.
+	// The shops take turns in random order, so that other work on the machine slows both.
 	var joined [2][timedMembers]clubMember
 	var checkouts, renewals [2][timedMembers]time.Duration
 	for n := range timedMembers {
-		for i, c := range clubs {
-			joined[i][n], checkouts[i][n] = c.timeCheckout()
+		for _, i := range rand.Perm(len(clubs)) {
+			joined[i][n], checkouts[i][n] = clubs[i].timeCheckout()
 		}
 	}
 	for n := range timedMembers {
-		for i, c := range clubs {
-			renewals[i][n] = c.timeRenewal(joined[i][n])
+		for _, i := range rand.Perm(len(clubs)) {
+			renewals[i][n] = clubs[i].timeRenewal(joined[i][n])
 		}
 	}
 

@@ -122,7 +122,7 @@ func Open(cfg Config) (*Service, error) {
 	s.reconciler = due.New(due.Config[string]{Tasks: s.orderTasks, Width: atOnce, Retry: due.Backoff{Min: minPause, Max: time.Minute}})
 	cfg.Passes.Checkouts.OnChange(s.noteChange)
 
-	err := s.cfg.Store.Scan(nil, nil, func(key, value []byte) (bool, error) {
+	err := s.cfg.Store.ScanAll(func(key, value []byte) (bool, error) {
 		if err := s.load(string(key), value); err != nil {
 			return false, fault.New(op, fault.Corrupt, "row %s: %w", key, err)
 		}

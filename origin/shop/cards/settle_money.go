@@ -125,9 +125,10 @@ func (st *settlement) noteRefunds(payment string, charge stripe.Charge, r refund
 		o.Money.RefundedAt = cmp.Or(r.lastAt, st.was.Money.RefundedAt, st.api.Now())
 	}
 
-	// Money that was on its way back has returned, whatever the list says.
-	wasRefunded := st.was.Money.IsRefunded || st.was.Money.RefundFailed
-	if wasRefunded && payment == st.was.Payment && o.Refunded == 0 && len(st.was.Troubled) == 0 {
+	// A refund has also failed if it has vanished from the charge.
+	hadFailed := st.was.Money.RefundFailed && len(st.was.Troubled) == 0
+	wasRefunded := st.was.Money.IsRefunded || hadFailed
+	if wasRefunded && payment == st.was.Payment && o.Refunded == 0 && len(charge.Refunds.Data) == 0 {
 		o.Money.RefundFailed = true
 	}
 }

@@ -148,7 +148,7 @@ func Open(cfg Config) (*Outbox, error) {
 		entries: map[entryKey]entry{}, waiting: map[entryKey]bool{}}
 	o.sender = due.New(due.Config[entryKey]{Tasks: o.tasks, Batches: 1, RunBatch: o.sendBatch})
 
-	err := o.rows.Scan(nil, nil, func(key, value []byte) (bool, error) {
+	err := o.rows.ScanAll(func(key, value []byte) (bool, error) {
 		if string(key) == countKey {
 			return true, fault.As(op, fault.Corrupt, json.Unmarshal(value, &o.count))
 		}

@@ -228,6 +228,8 @@ func (r *rows) Get(key []byte) ([]byte, error) {
 	return nil, fault.New("test", fault.NotFound, "no such row")
 }
 
+func (r *rows) ScanAll(fn func(key, value []byte) (bool, error)) error { return r.Scan(nil, nil, fn) }
+
 func (r *rows) Scan(prefix, _ []byte, fn func(key, value []byte) (bool, error)) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -82,7 +82,7 @@ func New(cfg Config) (*Service, error) {
 	for chain := range cfg.Payers {
 		s.sharedTurns[chain] = semaphore.NewWeighted(1)
 	}
-	if err := cfg.Records.Scan(nil, nil, s.loadRecord); err != nil {
+	if err := cfg.Records.ScanAll(s.loadRecord); err != nil {
 		return nil, fault.Wrap(op, err)
 	}
 	for _, c := range all {

@@ -81,8 +81,8 @@ type storedGift struct {
 // Store keeps collections and gifts; a *kv.Bucket is one.
 type Store interface {
 	Put(key, value []byte) error
-	PutAll(keys, values [][]byte) error // all or none
-	Scan(prefix, from []byte, fn func(key, value []byte) (bool, error)) error
+	PutAll(keys, values [][]byte) error                     // all or none
+	ScanAll(fn func(key, value []byte) (bool, error)) error // may take longer than a transaction
 }
 
 // A collection's key is its address. Those of its gifts follow: the address and the number.
@@ -112,7 +112,7 @@ func saveGifts(s Store, contract model.Address, gifts ...*pass) error {
 func load(cfg Config) (map[model.Address]*collection, error) {
 	const op = "origin/shop/passes.load"
 	out := map[model.Address]*collection{}
-	err := cfg.Store.Scan(nil, nil, func(key, value []byte) (bool, error) {
+	err := cfg.Store.ScanAll(func(key, value []byte) (bool, error) {
 		at := model.Address{}
 		if copy(at[:], key) < len(at) {
 			return false, fault.New(op, fault.Corrupt, "key of %d bytes", len(key))
