@@ -115,11 +115,14 @@ func (s *Server) restartPeriod(sub *Subscription) {
 // bill does what is due for a subscription.
 func (s *Server) bill(sub *Subscription, now time.Time) {
 	for sub.Status != "canceled" {
-		due := find(sub.invoices, func(in *Invoice) bool { return in.AutoAdvance && !in.NextAt.After(now) })
-		switch end := sub.EndsAt(); {
+		end := sub.EndsAt()
+		isOverAt := func(t time.Time) bool { return !end.IsZero() && !end.After(t) }
+		due := find(sub.invoices, func(in *Invoice) bool { return in.AutoAdvance && !in.NextAt.After(now) && !isOverAt(in.NextAt) })
+
+		switch {
 		case due != nil:
 			s.advanceInvoice(due)
-		case !end.IsZero() && !end.After(now):
+		case isOverAt(now):
 			s.cancel(sub, end)
 		case sub.isBilled() && !sub.PeriodEnd.After(now):
 			s.beginPeriod(sub)
