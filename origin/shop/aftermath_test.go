@@ -78,3 +78,16 @@ func TestDisputedYearEndsThoughItsPlanHasChanged(t *testing.T) {
 		w.wantAccess(p, false)
 	})
 }
+
+func TestFailedRefundNeedsAttentionUntilAllOfItIsRepaid(t *testing.T) {
+	simulate(t, setup{}, func(w *world) {
+		p := w.bought(w.sell(""))
+		w.do(w.stripe.Refund(w.lastPayment(p), 0))
+		w.do(w.stripe.FailRefund(w.lastPayment(p)))
+		w.do(w.stripe.Refund(w.lastPayment(p), 200))
+		w.wantAttention(p, "refund_failed")
+
+		w.act(w.cards.Refund, p)
+		w.wantAttention(p, "")
+	})
+}

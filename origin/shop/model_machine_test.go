@@ -2,6 +2,7 @@ package shop_test
 
 import (
 	"math"
+	"slices"
 	"time"
 
 	"github.com/streamgate/streamgate/node/demo/fakestripe"
@@ -105,6 +106,7 @@ func (h *history) restore() {
 	h.startFrom(h.backup)
 	h.settle()
 	for _, p := range h.tokens {
+		h.allowFirstMinting(p)
 		if p.fate != fateHeld {
 			h.checkPass(p, h.stripe.Now())
 		}
@@ -115,6 +117,18 @@ func (h *history) restore() {
 
 	if h.supply > 0 {
 		h.makeRoom()
+	}
+}
+
+// allowFirstMinting is for an order that was reversed before its pass was minted, and is paid again. Neither the chain nor a
+// restored database knows of its cancellation, and its buyer gets what she has paid for.
+func (h *history) allowFirstMinting(p *ledgerPass) {
+	var isNew bool
+	h.chain.set(func() { isNew = h.chain.tokens[p.token].Owner == p.holder && !slices.Contains(h.chain.burnt, p.token) })
+
+	if p.fate == fateBurnt && isNew && !p.orders[0].isReversed() {
+		p.fate = fateHeld
+		p.orders[0].deliveredAt = h.stripe.Now()
 	}
 }
 

@@ -76,7 +76,7 @@ func (st *settlement) readPayment(ctx context.Context, id string, isSuspect bool
 	refunds := refundsOf(charge)
 	st.noteRefunds(id, charge, refunds)
 	st.noteDisputes(id, disputes)
-	if len(disputes) > 0 || refunds.lastFailed || refunds.unknown != "" {
+	if len(disputes) > 0 || refunds.oneFailed || refunds.unknown != "" {
 		st.order.Troubled = append(st.order.Troubled, id)
 	}
 	return nil
@@ -84,21 +84,21 @@ func (st *settlement) readPayment(ctx context.Context, id string, isSuspect bool
 
 // refunds sums up those of a charge.
 type refunds struct {
-	amount     int64
-	lastAt     time.Time
-	lastFailed bool
-	unknown    string
+	amount    int64
+	lastAt    time.Time
+	oneFailed bool // and later refunds have not made up for it
+	unknown   string
 }
 
 // refundsOf goes by the list, because Stripe does not say whether a charge's own sum leaves out failed refunds.
 func refundsOf(charge stripe.Charge) (out refunds) {
-	for i, r := range charge.Refunds.Data { // the newest first
+	for _, r := range charge.Refunds.Data { // the newest first
 		switch r.Status {
 		case "succeeded", "pending", "requires_action":
 			out.amount += r.Amount
 			out.lastAt = cmp.Or(out.lastAt, r.Created.UTC())
 		case "failed", "canceled":
-			out.lastFailed = out.lastFailed || i == 0
+			out.oneFailed = out.oneFailed || out.amount < r.Amount
 		default:
 			out.unknown = fmt.Sprintf("a refund is %.40q", r.Status)
 		}
@@ -112,7 +112,7 @@ func refundsOf(charge stripe.Charge) (out refunds) {
 
 func (st *settlement) noteRefunds(payment string, charge stripe.Charge, r refunds) {
 	o := &st.order
-	o.Money.RefundFailed = o.Money.RefundFailed || r.lastFailed
+	o.Money.RefundFailed = o.Money.RefundFailed || r.oneFailed
 	o.Money.Unknown = cmp.Or(o.Money.Unknown, r.unknown)
 	if payment != o.Payment { // a refund of an earlier month is a favour
 		return
