@@ -87,3 +87,17 @@ func TestSubscriptionThatCannotBeEndedStaysAProblem(t *testing.T) {
 		w.wantProblem("")
 	})
 }
+
+func TestExpiredKeySaysWhatItCostsMembers(t *testing.T) {
+	simulate(t, setup{}, func(w *world) {
+		p := w.bought(w.sell("month"))
+		w.must(w.stripe.Configure(fakestripe.Settings{KeyExpired: true}))
+		w.skip(month)
+		w.wantProblem("expired. Until Stripe can be read, members are still charged")
+
+		w.must(w.stripe.Configure(fakestripe.Settings{}))
+		w.do(w.cards.Connect(w.t.Context(), fakestripe.Key, false))
+		w.wantPaidTime(p)
+		w.wantProblem("")
+	})
+}

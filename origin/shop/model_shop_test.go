@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
@@ -164,6 +165,11 @@ func (h *history) checkRefusal(wallet model.Wallet, proof *ledgerPass, refusal e
 
 func (h *history) refund(o *ledgerOrder) error {
 	_, err := h.cards.Refund(h.t.Context(), o.id)
+	if strings.Contains(fmt.Sprint(err), "first mark the order as done") { // a smaller refund has failed, and the owner insists
+		_, err = h.cards.Dismiss(h.t.Context(), o.id)
+		h.must(err)
+		_, err = h.cards.Refund(h.t.Context(), o.id)
+	}
 
 	o.stripe = h.stripe.Statement(o.URL)
 	if err != nil || !o.isMoneyBack() {

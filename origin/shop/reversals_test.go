@@ -4,9 +4,12 @@ import (
 	"testing"
 	"time"
 
+	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/node/demo/fakestripe"
+	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/shop/cards"
+	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
 func TestCancellingAtOnceEndsThePassOnlyWithARefund(t *testing.T) {
@@ -126,6 +129,66 @@ func TestRefundLeavesTheTimeThatTheOwnerHasGiven(t *testing.T) {
 
 		w.wait(3 * day)
 		w.want(p, cards.Refunded, 0)
+		w.wantAttention(p, "")
+	})
+}
+
+// giveNewPass does what the studio's button does, and has the customer claim the link.
+func (w *world) giveNewPass(p purchase) {
+	w.t.Helper()
+	made, err := w.passes.Orders.Links(course, account.Maker{}, passes.NewOrder{ID: p.id, Again: true, PaidUntil: w.cards.OwedUntil(course, p.id)})
+	w.do(err)
+	w.wantAttention(p, "")
+	w.do(w.passes.Claims.Claim(made[0].Secret, passes.Recipient{Wallet: p.wallet}, func(account.Maker) bool { return true }))
+}
+
+func TestPassThatIsGivenAfterARefundOutlastsEveryLookAtTheOrder(t *testing.T) {
+	simulate(t, setup{}, func(w *world) {
+		for _, every := range []string{"", "year"} {
+			p := w.bought(w.sell(every))
+			token := w.orderOf(p).Token
+			w.act(w.cards.Refund, p)
+			w.giveNewPass(p)
+
+			w.act(w.cards.Settle, p)
+			w.want(p, cards.Refunded, 1)
+			if got := w.orderOf(p).Token; got != token {
+				w.t.Errorf("the payment has left pass %s for %s", token, got)
+			}
+		}
+	})
+}
+
+func TestPassThatIsGivenAfterAWonDisputeLastsThePaidTimeAndEndsWithARefund(t *testing.T) {
+	simulate(t, setup{}, func(w *world) {
+		p := w.bought(w.sell("year"))
+		w.do(w.stripe.Dispute(w.lastPayment(p), "needs_response"))
+		w.do(w.stripe.Dispute(w.lastPayment(p), "won"))
+		w.giveNewPass(p)
+		w.wantPaidTime(p)
+
+		w.act(w.cards.Refund, p)
+		w.want(p, cards.Refunded, 0)
+	})
+}
+
+func TestFailedPartialRefundIsNotRepeatedInFull(t *testing.T) {
+	simulate(t, setup{}, func(w *world) {
+		p := w.bought(w.sell("year"))
+		w.do(w.stripe.Refund(w.lastPayment(p), 100))
+		w.do(w.stripe.CancelNow(p.URL, fakestripe.NoRefund))
+		w.do(w.stripe.FailRefund(w.lastPayment(p)))
+		w.want(p, cards.Unfulfilled, 0)
+
+		_, err := w.cards.Refund(w.t.Context(), p.id)
+		w.wantRefusal(err, fault.Conflict, "a refund of 1 EUR")
+
+		w.act(w.cards.Dismiss, p)
+		w.do(w.stripe.Refund(w.lastPayment(p), 50))
+		w.do(w.stripe.FailRefund(w.lastPayment(p)))
+		w.wantAttention(p, "refund_failed")
+
+		w.do(w.stripe.Refund(w.lastPayment(p), 100))
 		w.wantAttention(p, "")
 	})
 }

@@ -74,6 +74,9 @@ func (s *Handlers) makeClaimLink(w http.ResponseWriter, r *http.Request, contrac
 	}
 
 	in.ID = s.Cards.PassOrder(contract, in.ID)
+	if in.Again && in.Lasts == 0 && in.PaidUntil.IsZero() {
+		in.PaidUntil = s.Cards.OwedUntil(contract, in.ID)
+	}
 	made, err := s.Passes.Orders.Links(contract, account.CallerOf(r.Context()).Maker(), in.NewOrder)
 	if err != nil {
 		return err

@@ -5,8 +5,10 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/shop/cards/entitlement"
 )
 
@@ -49,16 +51,19 @@ func (o order) whyWithoutPass(isLost bool) string {
 func (o order) advice() string {
 	switch o.attention() {
 	case entitlement.RefundFailed:
+		if o.FailedPart != "" {
+			return "a refund of " + o.FailedPart + " has failed: repeat it in Stripe's dashboard, or repay the customer in another way"
+		}
 		return "a refund has failed, and the money is back with you: refund that payment again, or repay the customer in another way"
 	case entitlement.DisputeWon:
-		return "the dispute is over and the money is back, so the customer needs a new link, or a refund"
+		return "the dispute is over and the money is back, so the customer needs a new link, or a refund: on their page, Manage leads to Give a new pass"
 	case entitlement.PaidWithoutPass:
 		return "the member has paid again, but the pass was taken back, transferred or not renewed in time: refund it, or give a new pass"
 	case entitlement.UnknownState:
 		what := cmp.Or(o.Money.Unknown, fmt.Sprintf("its subscription is %.40q", o.Subscription.Status))
 		return "Stripe says that " + what + ", which StreamGate cannot interpret: check it there. Paid time is kept"
 	case entitlement.Duplicate:
-		return "order " + o.DuplicateOf + " pays for the same time: refund this one, which leaves the time of the other"
+		return "order " + o.DuplicateOf + " pays for the same time: refund the one that the customer does not want, and the other goes on"
 	case entitlement.InvoiceDelayed:
 		return "Stripe has not charged the member's invoice for three days: charge or void it there, or the pass runs out"
 	case entitlement.EndedEarly:
@@ -67,6 +72,24 @@ func (o order) advice() string {
 		return "the money has gone back, but the pass stays because it was renewed by hand: take it back if it should not"
 	}
 	return ""
+}
+
+// OwedUntil returns how long a new pass for a cancelled order must last to make up for what is paid; zero if the
+// collection's own time does.
+func (s *Service) OwedUntil(contract model.Address, passOrder string) time.Time {
+	h := s.newHolder(contract)
+	h.addPass(passOrder)
+	c, _ := s.cfg.Passes.Collections.Get(contract) // an unknown one has no cancelled pass
+	if !h.held[passOrder].IsCancelled() || len(h.paid[passOrder]) == 0 {
+		return time.Time{}
+	}
+
+	now := s.now()
+	until := entitlement.Want(h.facts(), now).Tokens[passOrder].Until
+	if until.Before(now.Add(lengthOf("", c.Lasts))) {
+		return time.Time{}
+	}
+	return until
 }
 
 // Dismiss notes that the team has dealt with what an order needs attention for.

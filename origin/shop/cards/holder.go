@@ -94,12 +94,12 @@ func (h *holder) facts() (all []entitlement.Facts) {
 func (o order) facts() entitlement.Facts {
 	extends := o.Subscription.IsRenewal || o.PassOrder != o.ID
 	return entitlement.Facts{ID: o.ID, PaidAt: o.PaidAt, Replaces: o.Replaces, IsOwed: o.isOwed() && extends,
-		Payment: o.Money, Subscription: o.Subscription.Subscription}
+		Payment: o.Money, Subscription: o.Subscription.Subscription, Substitute: o.Substitute}
 }
 
 func tokenOf(passOrder string, pass *passes.Holding) entitlement.Token {
 	t := entitlement.Token{PassOrder: passOrder, Expires: pass.Expires, GivenUntil: pass.GivenUntil, NoResale: pass.NoResale,
-		IsArriving: pass.IsArriving(), HasArrived: pass.Phase >= passes.PhaseHeld, IsLost: pass.IsLost}
+		IsArriving: pass.IsArriving(), HasArrived: pass.Phase >= passes.PhaseHeld, IsLost: pass.IsLost, Substitute: pass.Substitute}
 	if pass.Renewing {
 		t.Expires = time.Time{}
 	}

@@ -143,7 +143,11 @@ func current(orders []order, now time.Time) (out order) {
 
 // RenewalWarning says why a renewal by hand gives the holder of a pass nothing; empty if it does.
 func (s *Service) RenewalWarning(contract model.Address, token string) string {
-	for _, o := range s.paidOrdersOf(s.passOrderOf(passes.Order{Contract: contract, Token: token})) {
+	s.mu.Lock()
+	passOrder := s.byToken[tokenRef{contract, token}]
+	s.mu.Unlock()
+
+	for _, o := range s.paidOrdersOf(passOrder) {
 		if o.Subscription.Runs() && !o.Subscription.IsEnding {
 			return "this member is still charged as usual, and the next payment covers the same days. " +
 				"To give free time, pause payment collection or add a trial at Stripe"

@@ -50,13 +50,17 @@ type order struct {
 	DisputedPayment string `json:"disputed_payment,omitempty"`
 
 	// Release 0.5 drops the rest, so such an order is read from Stripe again.
-	HasFacts bool                `json:"has_facts,omitempty"`
-	Money    entitlement.Payment `json:"money,omitzero"`
-	Troubled []string            `json:"troubled,omitempty"` // its payments with a dispute or a failed refund
+	HasFacts      bool                `json:"has_facts,omitempty"`
+	Money         entitlement.Payment `json:"money,omitzero"`
+	Troubled      []string            `json:"troubled,omitempty"` // its payments with a dispute or a failed refund
+	FailedRefunds int                 `json:"failed_refunds,omitempty"`
+	// FailedPart describes a failed refund that Refund would not repeat: a partial one, or that of an earlier payment.
+	FailedPart string `json:"failed_part,omitempty"`
 
 	Unapplied   bool                    `json:"unapplied,omitempty"` // its facts have yet to be reconciled
 	NextAt      time.Time               `json:"next_at,omitzero"`    // when it is read again, by Stripe's clock
 	DuplicateOf string                  `json:"duplicate_of,omitempty"`
+	Substitute  string                  `json:"substitute,omitempty"` // the token that the team has given it, while it was paid
 	Attention   []entitlement.Attention `json:"attention,omitempty"`
 	Dismissed   []entitlement.Attention `json:"dismissed,omitempty"`
 }
@@ -86,7 +90,7 @@ func (o order) isPending() bool { return o.State == Unpaid || o.isOwed() || o.Un
 // event of each type for each invoice.
 func (s *Service) tell(ctx context.Context, what model.EventType, o order) error {
 	c, _ := s.cfg.Passes.Collections.Get(o.Contract) // a restored database may lack it
-	pass, _ := s.cfg.Passes.Orders.With(o.Contract, o.PassOrder)
+	pass, _ := s.cfg.Passes.Holders.OfOrder(o.Contract, o.PassOrder)
 	data := model.OrderData{PassData: model.PassData{Chain: c.Chain, Contract: o.Contract, Token: o.Token, Order: o.ID},
 		Amount: o.Amount.String(), PaidUntil: o.Subscription.PaidUntil, Test: o.Test}
 	if what == model.OrderUnfulfilled {

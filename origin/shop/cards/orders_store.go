@@ -140,10 +140,10 @@ func (s *Service) successorsOf(o order) []order { return s.lookUp(s.byReplaced, 
 func (s *Service) passOrderOf(pass passes.Order) string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if pass.Source == passes.FromCard && pass.ID != "" {
-		return pass.ID
+	if pass.Source != passes.FromCard {
+		return pass.Token
 	}
-	return cmp.Or(s.byToken[tokenRef{pass.Contract, pass.Token}], pass.Token)
+	return cmp.Or(pass.ID, s.byToken[tokenRef{pass.Contract, pass.Token}], pass.Token)
 }
 
 // withOrder calls fn with the current version of an order, if it still exists, while its pass is locked.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/shop/cards/entitlement"
 )
 
 // This file has what the team sees of orders, and does with them.
@@ -121,6 +122,8 @@ func (s *Service) refund(ctx context.Context, id string) error {
 		return err
 	case o.State == Disputed:
 		return fault.New(op, fault.Conflict, "the payment is disputed, so only Stripe's dashboard can settle it")
+	case o.FailedPart != "" && o.attention() == entitlement.RefundFailed:
+		return fault.New(op, fault.Conflict, "%s. To refund all of the last payment instead, first mark the order as done", o.advice())
 	case o.Payment == "":
 		return fault.New(op, fault.Conflict, "no card was charged for this order: cancel it instead")
 	}

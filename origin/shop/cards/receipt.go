@@ -38,7 +38,7 @@ func (s *Service) Receipt(ctx context.Context, secret string) (Receipt, error) {
 		return out, nil
 	}
 	// Until then, the link's page would say that a pass has ended, or has failed, and nothing about the payment.
-	if pass, found := s.cfg.Passes.Orders.With(o.Contract, o.PassOrder); found && o.State == Fulfilled && !pass.Replaced {
+	if pass, found := s.cfg.Passes.Holders.OfOrder(o.Contract, o.PassOrder); found && o.State == Fulfilled && !pass.Replaced {
 		out.Link = pass.Secret
 	}
 	return out, nil

@@ -66,8 +66,9 @@ func (r *reconciliation) decide(ctx context.Context) {
 }
 
 func (r *reconciliation) isBurnDue() bool {
-	at := r.wanted.Tokens[r.passOrder].BurnAt
-	return !at.IsZero() && !at.After(r.decidedAt) && !r.held[r.passOrder].IsCancelled()
+	token := r.wanted.Tokens[r.passOrder]
+	exists := !r.held[r.passOrder].IsCancelled() || token.BurnsSubstitute
+	return exists && !token.BurnAt.IsZero() && !token.BurnAt.After(r.decidedAt)
 }
 
 func (r *reconciliation) burn(ctx context.Context) error {
@@ -146,6 +147,7 @@ func (r *reconciliation) conclude(ctx context.Context, o order, isUnfinished boo
 	want := r.wanted.Orders[o.ID]
 	o.Token = r.held[r.passOrder].Token
 	o.NextAt = want.NextAt
+	o.Substitute = want.Substitute
 	if r.unread == nil {
 		o.noteAttention(want)
 	}

@@ -22,12 +22,13 @@ func (r *reconciliation) deliver(ctx context.Context, o *order) error {
 		o.owe()
 	}
 
-	switch lacks := o.whyWithoutPass(pass.IsLost); {
+	switch lacks := o.whyWithoutPass(pass.IsLost && pass.Substitute == ""); {
 	case o.isReversed() && pass.Number == 0 && r.isUnknownCollection():
 		o.Detail = "its pass could not be taken back, because this origin does not know the collection"
-	case !o.isOwed():
+	case o.isReversed():
 	case lacks != "":
 		o.fail(lacks)
+	case !o.isOwed():
 	case pass.Number == 0, pass.Phase == passes.PhaseNotMinted:
 		o.fail(pass.Detail) // if there is no pass, settle has noted why
 	case pass.IsLost:

@@ -63,7 +63,7 @@ func (s *Service) takeChanges() (triggers []string) {
 				w.news++
 			}
 			o := s.orders[id]
-			dependsOnPass := o.Subscription.Runs() || len(o.Attention) > 0
+			dependsOnPass := !o.isReversed() || len(o.Attention) > 0
 			if ch.IsCancelled && dependsOnPass {
 				triggers = append(triggers, aboutSession+o.Session)
 			}

@@ -125,12 +125,16 @@ func (st *settlement) run(ctx context.Context, payment string) error {
 		return err
 	}
 
+	if o.FailedRefunds > st.was.FailedRefunds { // the team has dealt only with the earlier ones
+		o.Dismissed = nil
+	}
+
 	st.noteState()
 	if err := st.enterPass(); err != nil {
 		return err
 	}
 	st.cfg.Passes.Checkouts.Release(o.Contract, o.ID)
-	pass, _ := st.cfg.Passes.Orders.With(o.Contract, o.PassOrder)
+	pass, _ := st.cfg.Passes.Holders.OfOrder(o.Contract, o.PassOrder)
 	o.Token = pass.Token
 
 	if err := st.tellNews(ctx); err != nil {
@@ -164,15 +168,15 @@ func (st *settlement) enterPass() error {
 	if !o.isOwed() {
 		return nil
 	}
-	pass, exists := st.cfg.Passes.Orders.With(o.Contract, o.PassOrder)
+	pass, exists := st.cfg.Passes.Holders.OfOrder(o.Contract, o.PassOrder)
 	if exists && pass.Phase != passes.PhaseNotMinted {
-		return st.sendLink(pass)
+		return st.sendLink(pass.Order)
 	}
 
-	pass, err := st.askForMinting(exists)
+	entered, err := st.askForMinting(exists)
 	switch kind := fault.KindOf(err); {
 	case err == nil:
-		return st.sendLink(pass)
+		return st.sendLink(entered)
 	case kind == fault.Conflict || kind == fault.NotFound || kind == fault.Invalid:
 		o.State, o.Detail = Unfulfilled, fault.Public(err)
 		return nil

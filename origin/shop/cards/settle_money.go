@@ -18,6 +18,7 @@ func (st *settlement) readMoney(ctx context.Context, named string) error {
 	o.Money = entitlement.Payment{}
 	o.Refunded = 0
 	o.Troubled = nil
+	o.FailedRefunds, o.FailedPart = 0, ""
 	if o.Every == "" {
 		o.Payment = st.session.Payment.ID
 		o.Amount = moneyOf(st.session.Total, st.session.Currency)
@@ -76,7 +77,7 @@ func (st *settlement) readPayment(ctx context.Context, id string, isSuspect bool
 	refunds := refundsOf(charge)
 	st.noteRefunds(id, charge, refunds)
 	st.noteDisputes(id, disputes)
-	if len(disputes) > 0 || refunds.oneFailed || refunds.unknown != "" {
+	if len(disputes) > 0 || refunds.failures > 0 || refunds.unknown != "" {
 		st.order.Troubled = append(st.order.Troubled, id)
 	}
 	return nil
@@ -84,10 +85,11 @@ func (st *settlement) readPayment(ctx context.Context, id string, isSuspect bool
 
 // refunds sums up those of a charge.
 type refunds struct {
-	amount    int64
-	lastAt    time.Time
-	oneFailed bool // and later refunds have not made up for it
-	unknown   string
+	amount   int64
+	lastAt   time.Time
+	failed   int64 // the amount that later refunds have not made up for
+	failures int
+	unknown  string
 }
 
 // refundsOf goes by the list, because Stripe does not say whether a charge's own sum leaves out failed refunds.
@@ -98,7 +100,8 @@ func refundsOf(charge stripe.Charge) (out refunds) {
 			out.amount += r.Amount
 			out.lastAt = cmp.Or(out.lastAt, r.Created.UTC())
 		case "failed", "canceled":
-			out.oneFailed = out.oneFailed || out.amount < r.Amount
+			out.failed = max(out.failed, r.Amount-out.amount)
+			out.failures++
 		default:
 			out.unknown = fmt.Sprintf("a refund is %.40q", r.Status)
 		}
@@ -112,7 +115,13 @@ func refundsOf(charge stripe.Charge) (out refunds) {
 
 func (st *settlement) noteRefunds(payment string, charge stripe.Charge, r refunds) {
 	o := &st.order
-	o.Money.RefundFailed = o.Money.RefundFailed || r.oneFailed
+	o.Money.RefundFailed = o.Money.RefundFailed || r.failed > 0
+	o.FailedRefunds += r.failures
+	isAllThatIsLeft := payment == o.Payment && r.failed+r.amount >= o.Amount.Amount
+	if r.failed > 0 && !isAllThatIsLeft {
+		o.FailedPart = fmt.Sprintf("%s from payment %s", Money{r.failed, o.Amount.Currency}, payment)
+	}
+
 	o.Money.Unknown = cmp.Or(o.Money.Unknown, r.unknown)
 	if payment != o.Payment { // a refund of an earlier month is a favour
 		return

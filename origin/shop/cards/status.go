@@ -56,6 +56,9 @@ func (s *Service) Status() Status {
 	problems := s.listProblems()
 	out.Problems = len(problems)
 	out.Problem = strings.Join(problems[:min(len(problems), problemsShown)], "; ")
+	if s.isUnread() {
+		out.Problem = strings.TrimSuffix(out.Problem, ".") + ". " + whileUnread
+	}
 
 	lastNews := slices.MaxFunc([]time.Time{s.polledAt, s.startedAt, shown.ConnectedAt}, time.Time.Compare)
 	out.Behind = max(0, time.Since(lastNews)-s.cfg.PollInterval)
@@ -63,6 +66,18 @@ func (s *Service) Status() Status {
 		out.Behind = max(out.Behind, time.Since(t.since))
 	}
 	return out
+}
+
+const whileUnread = "Until Stripe can be read, members are still charged but their passes run out. If the key is the cause, an owner replaces it"
+
+// isUnread reports whether the poll or a trigger fails. Needs s.mu.
+func (s *Service) isUnread() bool {
+	for work := range s.problems {
+		if work == pollWork || s.triggers[work] != nil {
+			return true
+		}
+	}
+	return false
 }
 
 // listProblems needs s.mu.

@@ -17,7 +17,7 @@ func (s Holders) Lost(ctx context.Context, contract model.Address, ids ...string
 	s.mu.Lock()
 	w := s.newWork(s.orEmpty(contract))
 	for _, id := range ids {
-		o := w.c.orderWith(id)
+		o := w.c.firstOrder(w.c.orderWith(id))
 		if o == nil {
 			continue
 		}

@@ -2,6 +2,7 @@ package passes
 
 import (
 	"context"
+	"strconv"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
@@ -14,6 +15,8 @@ type Holding struct {
 	Number     int64
 	GivenUntil time.Time // by the team's renewals
 	IsLost     bool      // it is taken back, or Verify has found that its holder has given it up
+	// Substitute is the token id of a new pass that the team has given for the same order. Only OfOrder sets it.
+	Substitute string
 }
 
 // holding needs s.mu.
@@ -29,17 +32,23 @@ func (c *collection) holding(p *pass) Holding {
 	return out
 }
 
-// OfOrder returns the pass of an order, if that is claimed or cancelled.
+// OfOrder returns the first pass of an order, if that is claimed or cancelled.
 func (s Holders) OfOrder(contract model.Address, id string) (_ Holding, found bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 
 	c := s.orEmpty(contract)
-	o := c.orderWith(id)
-	if o == nil || c.passes[o.Number] == nil {
+	latest := c.orderWith(id)
+	first := c.firstOrder(latest)
+	if first == nil || c.passes[first.Number] == nil {
 		return Holding{}, false
 	}
-	return c.holding(c.passes[o.Number]), true
+
+	out := c.holding(c.passes[first.Number])
+	if latest != first && !c.isCancelled(latest) {
+		out.Substitute = strconv.FormatInt(latest.Number, 10)
+	}
+	return out, true
 }
 
 // OfLink returns the pass of a link. An unused link has none, even if it would move one.

@@ -142,9 +142,28 @@ func (c *collection) setAside(o order) ([]record, error) {
 		return nil, fault.New("origin/shop/passes", fault.Conflict,
 			"the earlier pass of this order could not be taken back: cancel the order again first")
 	}
-	o.Key = c.derive("earlier order", o.Key.String(), o.Number)
+	o.Key = c.asideKey(o.Key, o.Number)
 	pass := *c.passes[o.Number] // it is committed again so that it points to the new key
 	return []record{&o, &pass}, nil
+}
+
+func (c *collection) asideKey(key model.Hash, number int64) model.Hash {
+	return c.derive("earlier order", key.String(), number)
+}
+
+// firstOrder returns the first order that has had the id of one, even if that is set aside. Needs s.mu.
+func (c *collection) firstOrder(o *order) *order {
+	for attempt := 0; o != nil && !o.byCard; attempt++ { // it ends at the order's own number, or an unused one
+		n := c.candidateNumber(o.Key, attempt)
+		other := c.reserved[n]
+		switch {
+		case other != nil && other.Key == c.asideKey(o.Key, n):
+			return other
+		case other == o, other == nil && c.passes[n] == nil:
+			return o
+		}
+	}
+	return o
 }
 
 // EndLinks revokes the unused links for some token ids. Their orders can get new links.

@@ -168,11 +168,15 @@ func (c *collection) derive(purpose string, of ...any) (out model.Hash) {
 // deriveNumber returns the first unused token id for an order or a wallet, and marks it as used. Needs s.mu.
 func (c *collection) deriveNumber(of fmt.Stringer, used map[int64]bool) int64 {
 	for attempt := 0; ; attempt++ { // at most maxRecords are in use
-		h := c.derive("token", of.String(), attempt)
-		n := firstDerived + int64(binary.BigEndian.Uint64(h[:])%(9*firstDerived))
+		n := c.candidateNumber(of, attempt)
 		if c.passes[n] == nil && c.reserved[n] == nil && !used[n] {
 			used[n] = true
 			return n
 		}
 	}
+}
+
+func (c *collection) candidateNumber(of fmt.Stringer, attempt int) int64 {
+	h := c.derive("token", of.String(), attempt)
+	return firstDerived + int64(binary.BigEndian.Uint64(h[:])%(9*firstDerived))
 }

@@ -37,10 +37,11 @@ func (h holder) attentionOf(f Facts, isDuplicate bool) (out []Attention) {
 	// An invoice stays payable after its period, and after its subscription has ended.
 	isPaidAfterwards := f.isMembership() && f.Payment.ChargedAt.After(f.CoversUntil(h.now))
 	boughtNothing := isUndelivered || isPaidAfterwards
+	isUncompensated := !f.isCut() && f.Token.Substitute == ""
 
 	add(RefundFailed, f.Payment.RefundFailed)
-	add(DisputeWon, f.Payment.DisputeWon && f.Token.IsLost && !f.isCut())
-	add(PaidWithoutPass, boughtNothing && !f.isCut())
+	add(DisputeWon, f.Payment.DisputeWon && f.Token.IsLost && isUncompensated)
+	add(PaidWithoutPass, boughtNothing && isUncompensated)
 	add(UnknownState, f.Payment.Unknown != "" || sub.reason(h.now) == model.ReasonUnknown)
 	add(Duplicate, isDuplicate)
 	add(InvoiceDelayed, sub.isStuck(h.now))

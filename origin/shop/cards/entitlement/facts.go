@@ -18,12 +18,13 @@ const (
 
 // Facts describe an order by card, a claim link or a gift.
 type Facts struct {
-	ID       string        // empty unless it was paid by card
-	PaidAt   time.Time     // when its checkout began
-	Lasts    time.Duration // of its pass, or of one period
-	IsFree   bool          // a gift, or a pass from a free sale
-	IsOwed   bool          // a payment is to extend its token, and has not yet
-	Replaces string        // an order whose link its buyer has shown
+	ID         string        // empty unless it was paid by card
+	PaidAt     time.Time     // when its checkout began
+	Lasts      time.Duration // of its pass, or of one period
+	IsFree     bool          // a gift, or a pass from a free sale
+	IsOwed     bool          // a payment is to extend its token, and has not yet
+	Replaces   string        // an order whose link its buyer has shown
+	Substitute string        // the last value of WantedOrder.Substitute
 
 	Token        Token
 	Payment      Payment
@@ -39,7 +40,8 @@ type Token struct {
 
 	IsArriving bool
 	HasArrived bool
-	IsLost     bool // it is taken back, transferred or ended
+	IsLost     bool   // it is taken back, transferred or ended
+	Substitute string // the id of a token that the team has given instead
 }
 
 // Payment is what became of an order's money. For a member, that is the last time that she paid any.

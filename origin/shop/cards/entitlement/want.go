@@ -21,6 +21,8 @@ type WantedToken struct {
 	// BurnAt is zero unless money has gone back, and the token would outlast what is left. Package passes burns no token
 	// that its buyer has transferred.
 	BurnAt time.Time
+	// BurnsSubstitute is false if the team has given that after the money went back.
+	BurnsSubstitute bool
 }
 
 // WantedOrder says what an order by card needs.
@@ -28,6 +30,7 @@ type WantedOrder struct {
 	Until       time.Time // zero if it covers nothing more
 	Stop        Stop
 	DuplicateOf string
+	Substitute  string      // the one that its money stands for
 	Attention   []Attention // the most urgent first
 	NextAt      time.Time   // when to decide again although nothing has happened; zero for never
 }
@@ -75,13 +78,22 @@ func (h holder) wantToken(t Token) WantedToken {
 	lastsTooLong := unpaidUntil.After(later(out.Until.Add(burnSlack), h.now))
 	if areAllCut || lastsTooLong {
 		out.BurnAt = later(out.Until, h.now)
+		out.BurnsSubstitute = slices.ContainsFunc(h.ordersOf(t.PassOrder), Facts.losesSubstitute)
 	}
 	return out
+}
+
+func (f Facts) losesSubstitute() bool {
+	return f.isCut() && f.Substitute != "" && f.Substitute == f.Token.Substitute
 }
 
 func (h holder) wantOrder(f Facts, token WantedToken) WantedOrder {
 	out := WantedOrder{Stop: h.stopOf(f), DuplicateOf: h.originalOf(f), NextAt: f.Subscription.nextAt(h.now)}
 	out.Attention = h.attentionOf(f, out.DuplicateOf != "")
+	out.Substitute = f.Token.Substitute
+	if f.isCut() {
+		out.Substitute = f.Substitute
+	}
 	if f.Token.IsLost {
 		return out
 	}
