@@ -248,6 +248,22 @@ step('after a failed payment, her pages lead to a new card', async () => {
   await member.watch.awaitState('active');
 });
 
+step('while the key has expired, she is told not to pay again, and the owner what is wrong', async () => {
+  await atStripe('Expire the key');
+  await atStripe('Skip to the next payment');
+  for (let days = 0; days < 2; days++) await atStripe('Skip a day');
+  await member.watch.awaitState('revoked');
+  await member.page.reload();
+  await member.page.locator('#overlay').getByText('Do not pay again').waitFor();
+  await studio.goTo('Passes');
+  await see('members are still charged');
+  await studio.review('cards-problem');
+
+  await atStripe('Accept the key again');
+  await shop.api('PUT', '/v1/cards', { key: 'rk_test_demo' });
+  await member.watch.awaitState('active');
+});
+
 step('she cancels from her library, runs out, and joins again with the same pass', async () => {
   await member.page.goto(demo.edges[0]);
   await member.reads('Your membership (9 EUR a month) renews on');

@@ -156,6 +156,13 @@ func TestMembersAndOpenCheckoutsGoOnAfterAnUpgradeAndARollback(t *testing.T) {
 	c.must(c.stripe.Refund(c.stripe.PaymentsOf(left.URL)[0], 0))
 	c.await("refunded ended", left)
 
+	// Another refunded order has been given a new link, which has the same id.
+	forgiven := c.join(6)
+	c.await("fulfilled active", forgiven)
+	c.insist(http.MethodPost, "/v1/card_orders/"+forgiven.id()+":refund", nil, nil)
+	c.AwaitPasses(t, forgiven.id()+`.* cancelled`, "orders", c.pass)
+	c.Passes(t, "link", c.pass, forgiven.id(), "--again")
+
 	forLapsed, fresh := c.checkout(4), c.checkout(5)
 	c.run(t, "origin-1", now)
 	c.must(c.stripe.Pay(forLapsed.URL, fakestripe.Buyer{}))
@@ -165,6 +172,8 @@ func TestMembersAndOpenCheckoutsGoOnAfterAnUpgradeAndARollback(t *testing.T) {
 
 	members := map[checkout]checkout{steady: steady, returned: left, forLapsed: lapsed, fresh: fresh}
 	c.renew(members)
+	c.AwaitPasses(t, forgiven.id()+`.* open`, "orders", c.pass)
+
 	var receipt map[string]any
 	c.insist(http.MethodPost, "/v1/checkouts:read", map[string]string{"secret": forLapsed.Secret}, &receipt)
 	if receipt["link_secret"] != nil {

@@ -87,7 +87,7 @@ export class Card {
     );
 
     const remedy = this.mending.remedyIn(p);
-    if (remedy) return { title: t('A payment is missing'), ...remedy, ...(isTV() && { choices }) };
+    if (remedy) return isTV() ? { ...remedy, choices } : remedy; // a television cannot open Stripe's pages
 
     let shown = offered.filter((c) => !otherWays.includes(c));
     if (refused)

@@ -1,4 +1,4 @@
-// A member whose payment has failed must mend it, and not buy a second pass.
+// A member whose payment has failed, or whose renewal is late, must not buy a second pass.
 import type { Parts } from '../parts';
 import type { Remedy } from '../pass/member';
 import type { Page } from '../state';

@@ -1,6 +1,7 @@
 // The membership behind a pass that ends, from the viewer's library.
 import type { Api } from '../api/api';
 import type { HeldPass, Library } from '../home/library';
+import { t } from '../lang';
 import type { Choice } from '../ui/choice';
 import { canBeMended, membershipText, portalChoice } from './price';
 
@@ -11,13 +12,18 @@ export async function memberPass(api: Api, endsAt: string): Promise<HeldPass | u
 }
 
 export interface Remedy {
+  title: string;
   text: string;
   choices: Choice[];
 }
 
 /** How a member gets back the pass that has ended at a time; undefined if they must buy one. */
 export async function remedyFor(api: Api, endedAt: string): Promise<Remedy | undefined> {
-  const membership = (await memberPass(api, endedAt))?.membership;
-  if (!membership || !canBeMended(membership)) return undefined;
-  return { text: membershipText(membership, endedAt, true), choices: portalChoice(membership) };
+  const pass = await memberPass(api, endedAt);
+  const membership = pass?.membership;
+  if (!membership) return undefined;
+
+  const remedy = { text: membershipText(membership, endedAt, true), choices: portalChoice(membership) };
+  if (canBeMended(membership)) return { title: t('A payment is missing'), ...remedy };
+  return membership.state === 'active' && pass.ended ? { title: t('Your pass is on its way'), ...remedy } : undefined;
 }

@@ -52,7 +52,7 @@ export function membershipText(m: Membership, endsAt: string | undefined, hasEnd
       ? t('An invoice for your membership is open. Pay it to keep watching.')
       : t('Your bank asks you to confirm your last payment. Confirm it to keep watching.');
   }
-  if (m.state === 'active') return activeText(m);
+  if (m.state === 'active') return activeText(m, hasEnded);
 
   const date = dateOf(endsAt ?? m.paid_until);
   if (m.state === 'ending') return t('Your membership is cancelled. You can watch until {date}.', { date });
@@ -61,10 +61,17 @@ export function membershipText(m: Membership, endsAt: string | undefined, hasEnd
     : t('Your last payment failed. Update your card, or your access ends on {date}.', { date });
 }
 
-function activeText(m: Membership): string {
+function activeText(m: Membership, hasEnded: boolean): string {
+  if (hasEnded) {
+    return t(
+      'Your membership continues, but your pass has not been renewed yet. Do not pay again. If this lasts, tell the seller.',
+    );
+  }
+
   const facts = { price: priceText(m), date: dayOf(m.paid_until) };
   if (m.reason === 'invoice_delayed') return t('Your next payment is delayed. You can keep watching meanwhile.');
-  if (m.reason === 'free_period') return t('Your membership ({price}) is not charged before {date}.', facts);
+  if (m.reason === 'free_period' || m.reason === 'trial')
+    return t('Your membership ({price}) is not charged before {date}.', facts);
   return t('Your membership ({price}) renews on {date}.', facts);
 }
 

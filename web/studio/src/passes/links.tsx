@@ -198,7 +198,7 @@ export function LinkLine({ contract, lasts, term, sendsMail, link: l, isReplaced
       )}
       {asked === 'again' && (
         <Confirm
-          question={t('Has {who} paid again? They get a new link, and the old one stays cancelled.', { who })}
+          question={t('Give {who} a new pass? They get a new link, and the old one stays cancelled.', { who })}
           yes={t('Create a new link')}
           does={() => post('', again(l, term))}
           close={() => setAsked(undefined)}

@@ -1,1 +1,0 @@
-import{f as e,m as t,p as n}from"./home-BD-4XmGV.js";async function r(e,t){let{passes:n}=await e.call(`GET`,`/v1/library`);return n.find(e=>e.membership&&Date.parse(e.ends_at??``)===Date.parse(t))}async function i(i,a){let o=(await r(i,a))?.membership;if(o&&e(o))return{text:n(o,a,!0),choices:t(o)}}export{i as remedyFor};
