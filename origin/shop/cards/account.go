@@ -109,6 +109,7 @@ func (s *Service) Connect(ctx context.Context, key string, force bool) error {
 	if err := next.api.CheckPermissions(ctx); err != nil {
 		return fault.Wrap(op, err)
 	}
+
 	s.changing.Lock()
 	defer s.changing.Unlock()
 	if was, err := s.connected(); err == nil {
@@ -130,16 +131,22 @@ func (s *Service) Connect(ctx context.Context, key string, force bool) error {
 		}
 	}
 	next.SealedKey = s.cfg.Secrets.Seal([]byte(key), aboutKey)
+	return s.switchTo(next)
+}
 
+// switchTo stores an account, and has all work that waits tried with its key.
+func (s *Service) switchTo(next account) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if err := s.put(accountRow, next); err != nil {
 		return err
 	}
+
 	s.account = &next
 	s.polledAt = time.Time{}
 	delete(s.problems, keyWork)
 	delete(s.problems, pollWork)
+
 	s.connects++
 	s.pollNow.Wake()
 	s.settler.Wake()

@@ -48,7 +48,7 @@ func (s *Service) noteChange(ch passes.Change) {
 }
 
 // takeChanges marks the pending orders whose passes have changed. It returns triggers for those whose passes are taken
-// back, whose members must not be charged again.
+// back or given again, because that ends a subscription, or the need for attention.
 func (s *Service) takeChanges() (triggers []string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -93,7 +93,12 @@ func (s *Service) taskOf(o order, w *waiting) due.Task[string] {
 	hasNews := w.applied != w.news || o.Unapplied
 	step := s.apply
 
-	switch again := w.settledAt.Add(settleAgainEvery); {
+	again := w.settledAt.Add(settleAgainEvery)
+	if o.whyWithoutPass(true) != "" { // it waits for a person, and Stripe limits an account's reads
+		again = w.settledAt.Add(24 * time.Hour)
+	}
+
+	switch {
 	case o.State == Unpaid: // no event tells us that a checkout has expired
 		t.NotBefore = slices.MaxFunc([]time.Time{o.Since.Add(checkoutTime), w.settledAt.Add(time.Minute)}, time.Time.Compare)
 		step = s.settleAgain

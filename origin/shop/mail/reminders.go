@@ -64,7 +64,10 @@ func (o *Outbox) needsNoReminder(p passes.Purchase) bool {
 	if p.Withheld || p.IsCancelled() || p.Renewing {
 		return true
 	}
-	return m != nil && (m.State == model.MembershipActive || m.Reason == model.ReasonReplaced)
+	if m == nil {
+		return false
+	}
+	return m.State == model.MembershipActive || m.Reason == model.ReasonReplaced
 }
 
 func (l *letter) writeReminder(p passes.Purchase, endsAt time.Time, m *model.Membership) {
