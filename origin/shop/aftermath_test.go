@@ -91,3 +91,15 @@ func TestFailedRefundNeedsAttentionUntilAllOfItIsRepaid(t *testing.T) {
 		w.wantAttention(p, "")
 	})
 }
+
+func TestInvoicePaidForABurntPassNeedsAttention(t *testing.T) {
+	simulate(t, setup{}, func(w *world) {
+		p := w.bought(w.sell("month"))
+		w.do(w.stripe.SendInvoices(p.URL, 45*day))
+		w.skip(month)
+		w.act(w.cards.Refund, p)
+
+		w.do(w.stripe.PayInvoice(p.URL))
+		w.wantAttention(p, "paid_without_pass")
+	})
+}

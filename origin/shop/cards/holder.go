@@ -100,7 +100,7 @@ func (o order) facts() entitlement.Facts {
 func tokenOf(passOrder string, pass *passes.Holding) entitlement.Token {
 	t := entitlement.Token{PassOrder: passOrder, Expires: pass.Expires, GivenUntil: pass.GivenUntil, NoResale: pass.NoResale,
 		IsArriving: pass.IsArriving(), HasArrived: pass.Phase >= passes.PhaseHeld, IsLost: pass.IsLost, Substitute: pass.Substitute}
-	if pass.Renewing {
+	if pass.Renewing || pass.IsCancelled() { // the last expiry that was read no longer holds
 		t.Expires = time.Time{}
 	}
 	return t

@@ -34,7 +34,7 @@ type Facts struct {
 // Token is the pass of an order.
 type Token struct {
 	PassOrder  string    // names it
-	Expires    time.Time // zero if it is permanent, unknown or being renewed
+	Expires    time.Time // zero if it is permanent, unknown, taken back or being renewed
 	GivenUntil time.Time // by a renewal that no card has paid for
 	NoResale   bool
 
