@@ -26,20 +26,32 @@ func TestPlantedFaultsAreCaught(t *testing.T) {
 			"cards/entitlement/admit.go", "range h.ordersOf(p.Proven)", "range orders", ownBilling},
 	} {
 		t.Run(name, func(t *testing.T) {
-			overlay := f.overlay(t)
-			if !*plant {
-				return // it still fits the code
+			overlay := f.overlay(t) // even without -plant, this checks that the fault still fits the code
+			if *plant {
+				f.catch(t, overlay)
 			}
-
-			out, _ := exec.CommandContext(t.Context(), "go", "test", "-vet=off", "-count=1", "-overlay", overlay, ".",
-				"-run", "TestModel$", "-failures", "1", "-histories", "200").CombinedOutput() // it is meant to fail
-			caught := regexp.MustCompile(`seed \d+ breaks ` + regexp.QuoteMeta(f.breaks) + `.*`).Find(out)
-			if caught == nil {
-				t.Fatalf("no history breaks %s:\n%s", f.breaks, out)
-			}
-			t.Logf("caught: %s", caught)
 		})
 	}
+}
+
+// catch tries one seed after another, because in some histories the fault breaks another invariant first.
+func (f plantedFault) catch(t *testing.T, overlay string) {
+	const seeds = 200
+	program := filepath.Join(t.TempDir(), "shop.test")
+	out, err := exec.CommandContext(t.Context(), "go", "test", "-vet=off", "-c", "-o", program, "-overlay", overlay, ".").CombinedOutput()
+	if err != nil {
+		t.Fatalf("%v: %s", err, out)
+	}
+
+	finding := regexp.MustCompile(`seed \d+ breaks ` + regexp.QuoteMeta(f.breaks) + `.*`)
+	for seed := 1; seed <= seeds; seed++ {
+		out, err := exec.CommandContext(t.Context(), program, "-test.run", "TestModel$", "-histories", "1", "-seed", fmt.Sprint(seed)).Output()
+		if err != nil && finding.Match(out) {
+			t.Logf("caught: %s", finding.Find(out))
+			return
+		}
+	}
+	t.Errorf("none of %d histories breaks %s", seeds, f.breaks)
 }
 
 // overlay returns the file for go test -overlay.
