@@ -3309,7 +3309,7 @@ export interface paths {
         put?: never;
         /**
          * Start to buy a pass by card
-         * @description The `field` of a 409 says why not: /sale (ended), /supply (sold out), /resale (only passkeys), /pass (the buyer has it) or /membership (the buyer is a member). The answer is 503 if a pass could not be minted today.
+         * @description The `field` of a 409 says why not: /sale (ended), /supply (sold out), /resale (only passkeys), /pass (the buyer has it), /membership (the buyer is a member) or /replaces (too early for a shorter plan). The answer is 503 if a pass could not be minted today.
          */
         post: operations["startCheckout"];
         delete?: never;
@@ -13730,6 +13730,8 @@ export interface operations {
                     video?: string;
                     /** @description the secret of the buyer's last checkout, which is closed so that they cannot pay twice */
                     earlier?: string;
+                    /** @description the secret of a member's claim link, to change plans or come back. It counts only if the recipient has that pass; without a recipient, its holder gets the new one */
+                    replaces?: string;
                 };
             };
         };
@@ -13777,6 +13779,8 @@ export interface operations {
                         state: "unpaid" | "paid" | "fulfilled" | "unfulfilled" | "refunded" | "disputed";
                         /** @description of the pass's claim link, once the order is fulfilled, unless the creator has replaced that link */
                         link_secret?: string;
+                        /** @description another order for the same wallet pays for the same time */
+                        duplicate?: boolean;
                     };
                 };
             };
