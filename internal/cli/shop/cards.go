@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"net/url"
+	"slices"
 	"strings"
 	"time"
 
@@ -23,7 +24,8 @@ func CardsCmd(api *kit.API) *cobra.Command {
 	parent.AddCommand(cardsConnectCmd(api), cardsShowCmd(api), cardsDisconnectCmd(api), cardsSalesCmd(api),
 		cardsEndSaleCmd(api), cardsOrdersCmd(api),
 		cardOrderCmd(api, "refund", "refund", "Refund an order or a member's last payment, and end the time that it paid for"),
-		cardOrderCmd(api, "stop-renewing", "stopRenewing", "Stop charging a member, who keeps the time that is paid for"),
+		cardOrderCmd(api, "stop-renewing", "stopRenewing", "Stop charging a member, who keeps the time that is paid for",
+			"membership.state", "membership.paid_until"),
 		cardOrderCmd(api, "dismiss", "dismiss", "Note that what an order needs attention for has been dealt with"),
 		cardOrderCmd(api, "settle", "settle", "Read an order from Stripe now, and try again to fulfil it"))
 	return parent
@@ -153,10 +155,10 @@ func cardsOrdersCmd(api *kit.API) *cobra.Command {
 	cmd.Flags().Var(kit.Param(q.Params, "pass"), "pass", "only those of this `CONTRACT`")
 	cmd.Flags().Var(kit.Param(q.Params, "state"), "state", "only those in this `STATE`: paid, fulfilled, unfulfilled, refunded or disputed")
 	cmd.Flags().BoolFunc("attention", "only those that somebody must look at", kit.Param(q.Params, "attention").Set)
-	return kit.ListCmdWith(api, cmd, q, "id", "created_at", "amount", "state", "token_id", "membership.state", "membership.reason", "detail")
+	return kit.ListCmdWith(api, cmd, q, "id", "created_at", "amount", "state", "token_id", "detail")
 }
 
-func cardOrderCmd(api *kit.API, name, verb, short string) *cobra.Command {
+func cardOrderCmd(api *kit.API, name, verb, short string, moreColumns ...string) *cobra.Command {
 	return &cobra.Command{Use: name + " ORDER", Short: short, Args: cobra.ExactArgs(1), Example: "  streamgate cards " + name + " card-k3v7…",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			var out map[string]any
@@ -166,7 +168,7 @@ func cardOrderCmd(api *kit.API, name, verb, short string) *cobra.Command {
 			if api.JSON {
 				return kit.PrintJSON(api.Out, out)
 			}
-			return kit.PrintTable(api.Out, []map[string]any{out}, []string{"id", "amount", "state", "membership.state", "membership.paid_until", "detail"})
+			return kit.PrintTable(api.Out, []map[string]any{out}, slices.Concat([]string{"id", "amount", "state"}, moreColumns, []string{"detail"}))
 		}}
 }
 

@@ -87,7 +87,7 @@ func (o order) isOwed() bool { return o.State == Paid || o.State == Unfulfilled 
 func (o order) isPending() bool { return o.State == Unpaid || o.isOwed() || o.Unapplied }
 
 // tell adds an event about an order. Call it before the change is stored, so that no crash loses it. An order has one
-// event of each type for each invoice.
+// event of each type for each invoice, but one order.refunded for each full refund.
 func (s *Service) tell(ctx context.Context, what model.EventType, o order) error {
 	c, _ := s.cfg.Passes.Collections.Get(o.Contract) // a restored database may lack it
 	pass, _ := s.cfg.Passes.Holders.OfOrder(o.Contract, o.PassOrder)

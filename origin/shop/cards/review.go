@@ -1,7 +1,6 @@
 package cards
 
 import (
-	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -50,16 +49,26 @@ func (s *Service) review(ctx context.Context) (lastErr error) {
 		}
 		members[o.Contract][o.PassOrder] = append(members[o.Contract][o.PassOrder], aboutSession+o.Session)
 	}
+
 	for contract, sessions := range members {
-		lost, err := s.cfg.Passes.Holders.Lost(ctx, contract, slices.Collect(maps.Keys(sessions))...)
-		var triggers []string
-		for _, id := range lost {
-			triggers = append(triggers, sessions[id]...)
-		}
-		if err = cmp.Or(s.addTriggers(triggers...), err); err != nil && ctx.Err() == nil {
+		if err := s.settleLost(ctx, contract, sessions); err != nil && ctx.Err() == nil {
 			s.cfg.Log.Warn("passes of members not read", zap.Stringer("contract", contract), zap.Error(err))
 			lastErr = err
 		}
 	}
 	return lastErr
+}
+
+// settleLost adds the triggers of the passes that are lost, even if others cannot be read.
+func (s *Service) settleLost(ctx context.Context, contract model.Address, byPass map[string][]string) error {
+	lost, unread := s.cfg.Passes.Holders.Lost(ctx, contract, slices.Collect(maps.Keys(byPass))...)
+	var triggers []string
+	for _, passOrder := range lost {
+		triggers = append(triggers, byPass[passOrder]...)
+	}
+
+	if err := s.addTriggers(triggers...); err != nil {
+		return err
+	}
+	return unread
 }
