@@ -63,20 +63,46 @@ func (c *Cache) Needs(g model.Gate) (n Needs, pending bool) {
 	return n, pending
 }
 
-// Sales returns the sales that were read recently, as they are for a wallet that has taken no pass. Pending is true
-// if one is missing that is being read.
-func (c *Cache) Sales(refs []model.SaleRef) (sales []model.Sale, pending bool) {
+// Knowledge is what a Cache knows about a sale.
+type Knowledge int
+
+// The kinds of Knowledge.
+const (
+	Known      Knowledge = iota // it was read recently
+	NotASale                    // the contract is something else, or is not deployed yet
+	Reading                     // nothing recent is known, and a read is under way
+	Unreadable                  // nothing recent is known, and the latest read failed; later lookups retry it
+)
+
+// Sale returns a sale as it is for a wallet that has taken no pass. The sale is zero unless it is Known. It never blocks.
+func (c *Cache) Sale(ref model.SaleRef) (model.Sale, Knowledge) {
 	if c == nil {
-		return nil, false
+		return model.Sale{}, Unreadable
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
+
+	e := c.sales.get(ref, c.wake)
+	isRecent := !e.read.IsZero() && time.Since(e.read) <= saleMaxAge
+	switch {
+	case isRecent && e.value.Pass.IsZero():
+		return model.Sale{}, NotASale
+	case isRecent:
+		return e.value, Known
+	case e.failed:
+		return model.Sale{}, Unreadable
+	}
+	return model.Sale{}, Reading
+}
+
+// Sales returns the sales that are Known. Pending is true if another one is Reading.
+func (c *Cache) Sales(refs []model.SaleRef) (sales []model.Sale, pending bool) {
 	for _, ref := range refs {
-		switch e := c.sales.get(ref, c.wake); {
-		case e.read.IsZero() || time.Since(e.read) > saleMaxAge:
-			pending = pending || e.queued
-		case !e.value.Pass.IsZero():
-			sales = append(sales, e.value)
+		switch sale, knowledge := c.Sale(ref); knowledge {
+		case Known:
+			sales = append(sales, sale)
+		case Reading:
+			pending = true
 		}
 	}
 	return sales, pending

@@ -138,6 +138,29 @@ func TestAnOldSaleIsNotShown(t *testing.T) {
 	})
 }
 
+func wantKnowledge(t *testing.T, c *Cache, ref model.SaleRef, want Knowledge) {
+	t.Helper()
+	if _, got := c.Sale(ref); got != want {
+		t.Errorf("sale %s: knowledge %d, want %d", ref.Contract.Short(), got, want)
+	}
+}
+
+func TestAnUnreadableSaleIsRetried(t *testing.T) {
+	withCache(t, func(t *testing.T, c *Cache, w *watcher) {
+		ref := model.SaleRef{Chain: 1, Contract: model.Address{7}}
+		w.down.Store(true)
+		wantKnowledge(t, c, ref, Reading)
+		c.Wait(t.Context())
+		wantKnowledge(t, c, ref, Unreadable)
+
+		w.down.Store(false)
+		time.Sleep(retryAfter)
+		wantKnowledge(t, c, ref, Unreadable)
+		c.Wait(t.Context())
+		wantKnowledge(t, c, ref, Known)
+	})
+}
+
 func TestQueueAndEntriesAreBounded(t *testing.T) {
 	tab := newTable[int, string]()
 	for key := range 2 * maxEntries {
