@@ -22,6 +22,9 @@ const (
 	blockTimeVariable = "STREAMGATE_DEVCHAIN_BLOCK_TIME"
 )
 
+// ProviderDelayVariable sets Config.ProviderDelay. If it is set, the demo's nodes use the provider's port.
+const ProviderDelayVariable = "STREAMGATE_DEVCHAIN_PROVIDER_DELAY"
+
 // stopWithin bounds how long open client connections may delay the end of the process. Each block
 // is saved when it is sealed, so stopping early loses nothing.
 const stopWithin = time.Second
@@ -65,7 +68,11 @@ func Command(ctx context.Context, name string, args, environ []string, out, errO
 func parse(name string, args, environ []string, errOut io.Writer) (Config, error) {
 	const op = "chain/devchain"
 	cfg := Config{MaxAhead: DefaultMaxAhead}
-	durations := map[string]*time.Duration{maxAheadVariable: &cfg.MaxAhead, blockTimeVariable: &cfg.BlockTime}
+	durations := map[string]*time.Duration{
+		maxAheadVariable:      &cfg.MaxAhead,
+		blockTimeVariable:     &cfg.BlockTime,
+		ProviderDelayVariable: &cfg.ProviderDelay,
+	}
 	for _, kv := range environ {
 		variable, text, _ := strings.Cut(kv, "=")
 		if durations[variable] == nil || text == "" {
@@ -77,6 +84,7 @@ func parse(name string, args, environ []string, errOut io.Writer) (Config, error
 		}
 		*durations[variable] = d
 	}
+
 	f := flag.NewFlagSet(name, flag.ContinueOnError)
 	f.SetOutput(errOut)
 	f.Usage = func() {
@@ -91,6 +99,9 @@ func parse(name string, args, environ []string, errOut io.Writer) (Config, error
 	f.DurationVar(&cfg.MaxAhead, "max-ahead", cfg.MaxAhead, "how far block times may run ahead of the clock in a burst of transactions ("+maxAheadVariable+")")
 	f.DurationVar(&cfg.BlockTime, "block-time", cfg.BlockTime,
 		"seal blocks at this interval of 1s or more, instead of at once for each transaction ("+blockTimeVariable+")")
+	f.IntVar(&cfg.ProviderPort, "provider-port", 0, "a second port, which answers as late as a distant provider (default: none)")
+	f.DurationVar(&cfg.ProviderDelay, "provider-delay", cfg.ProviderDelay, "the round trip on that port ("+ProviderDelayVariable+")")
+
 	if err := f.Parse(args); err != nil {
 		return cfg, fault.As(op, fault.Invalid, err)
 	}

@@ -16,6 +16,7 @@ import (
 	"math/big"
 	"net"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/ethereum/go-ethereum/common"
@@ -69,6 +70,9 @@ type Config struct {
 	// Amsterdam activates that hard fork in the genesis block. It raises the cost of new accounts,
 	// storage and code (EIP-8037). A chain that is kept in Dir cannot change this later.
 	Amsterdam bool
+	// ProviderPort is a second port, on which each round trip takes ProviderDelay longer; 0 for none.
+	ProviderPort  int
+	ProviderDelay time.Duration
 }
 
 // Chain is a running chain. Commit, Fork and Close may be called from any goroutine.
@@ -78,6 +82,7 @@ type Chain struct {
 	eth      *eth.Ethereum
 	beacon   *catalyst.SimulatedBeacon // only the sealing goroutine uses it
 	pace     pace                      // only the sealing goroutine uses it
+	provider provider
 	tasks    chan task
 	stop     context.CancelFunc
 	stopping <-chan struct{} // closed when the chain begins to stop
@@ -124,6 +129,14 @@ func Start(ctx context.Context, cfg Config) (*Chain, error) {
 	ctx, c.stop = context.WithCancel(ctx)
 	c.stopping = ctx.Done()
 	go c.seal(ctx) // ends with ctx, then closes done
+
+	if cfg.ProviderPort != 0 {
+		c.provider.roundTrip.Store(int64(cfg.ProviderDelay))
+		if err := c.provider.start(ctx, cfg.ProviderPort, strings.TrimPrefix(c.URL(), "http://")); err != nil {
+			_ = c.Close() // never fails
+			return nil, err
+		}
+	}
 	return c, nil
 }
 
@@ -168,6 +181,7 @@ func (c *Chain) open(host string, port int) error {
 		{Namespace: "eth", Service: filters.NewFilterAPI(system)},
 		{Namespace: "eth", Service: receipts},
 		{Namespace: "dev", Service: &devAPI{c}},
+		{Namespace: "dev", Service: &c.provider},
 	})
 	if err := stack.Start(); err != nil {
 		return err

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strings"
 	"sync/atomic"
 
@@ -76,6 +77,10 @@ func (d *demo) startChain(ctx context.Context) error {
 	if d.DataDir != "" {
 		args = append(args, "--data", d.path("chain"))
 	}
+	if d.hasDistantProvider() {
+		args = append(args, "--provider-port", fmt.Sprint(d.layout.provider))
+	}
+
 	if !d.state.Ready {
 		fund, err := d.newWallets()
 		if err != nil {
@@ -98,6 +103,18 @@ func (d *demo) startChain(ctx context.Context) error {
 	}
 	d.operator, err = operator.New(ctx, d.layout.rpcURL(), key)
 	return err
+}
+
+func (d *demo) hasDistantProvider() bool {
+	return slices.ContainsFunc(d.Environ, func(v string) bool { return strings.HasPrefix(v, devchain.ProviderDelayVariable+"=") })
+}
+
+// providerURL is where the nodes reach the chain.
+func (d *demo) providerURL() string {
+	if d.hasDistantProvider() {
+		return "http://" + loopback(d.layout.provider)
+	}
+	return d.layout.rpcURL()
 }
 
 // awaitLine waits for a line on r.

@@ -65,7 +65,7 @@ func (d *demo) config(p process) conf.Config {
 	}
 	c.Log.Level = d.LogLevel
 	c.Trace.File = filepath.Join(d.dir, "logs", string(p.name)+".spans.jsonl")
-	c.Chains = []conf.Chain{{ID: chainID, Name: "dev chain", RPC: []string{d.layout.rpcURL()}, BlockTime: time.Second, Window: 96}}
+	c.Chains = []conf.Chain{{ID: chainID, Name: "dev chain", RPC: []string{d.providerURL()}, BlockTime: time.Second, Window: 96}}
 	c.Origin.Addr, c.Origin.PublicURL, c.Origin.TLS = loopback(p.port), p.url(), publicTLS
 	c.Origin.AdminTokenFile, c.Origin.MasterKeyFile = s.path("admin.token"), s.path("master.key")
 	c.Origin.Claims = conf.Claims{KeyFile: s.path("claims.key"), DailyLimits: []string{strconv.Itoa(chainID) + " 1"}, PerWallet: 2, PerAddress: 1000}

@@ -23,6 +23,7 @@ type process struct {
 type layout struct {
 	nodes         []process // the origin first
 	rpc           int       // of the dev chain
+	provider      int       // its second port, which only a demo with a distant provider opens
 	dns           int       // of the origin
 	rtmp          int       // too
 	smtp, mailbox int       // of the demo's mailbox, and of its page
@@ -37,7 +38,7 @@ func newLayout(base int) layout {
 		mailbox, stripe = base+7, base+8
 		origin, edges, rpc, dns, inner = base, [2]int{base + 1, base + 2}, base+3, base+4, base+10
 	}
-	return layout{rpc: rpc, dns: dns, rtmp: origin + 5, smtp: origin + 6, mailbox: mailbox, stripe: stripe, nodes: []process{
+	return layout{rpc: rpc, provider: rpc + 6, dns: dns, rtmp: origin + 5, smtp: origin + 6, mailbox: mailbox, stripe: stripe, nodes: []process{
 		{"origin-1", "eu-west", []model.Role{model.OriginRole, model.WatcherRole, model.DNSRole}, origin, inner},
 		{"edge-1", "eu-west", []model.Role{model.EdgeRole}, edges[0], inner + 4},
 		{"edge-2", "us-east", []model.Role{model.EdgeRole}, edges[1], inner + 8},

@@ -16,6 +16,7 @@ export const program = process.env.STREAMGATE_BIN ?? join(root, 'bin/streamgate'
 const readyBound = 180_000;
 const stopBound = 30_000;
 const episodes = '3';
+const distantProvider = { STREAMGATE_DEVCHAIN_PROVIDER_DELAY: '150ms' };
 
 // All blocks are below the kernel's ephemeral ports, so a restarted node finds its ports free.
 const firstPort = 20_000;
@@ -33,7 +34,7 @@ export async function startDemo(films = [], variables = {}) {
   const copy = films.length === 0 ? await copyDemo(base) : undefined;
   const content = copy ? ['--data', copy] : films;
   const args = ['demo', '--json', '--no-browser', '--episodes', episodes, '--ports', String(base), ...content];
-  const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'inherit'], env: { ...process.env, ...variables } });
+  const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'inherit'], env: { ...distantProvider, ...process.env, ...variables } });
   const ended = new Promise((done) => child.on('exit', (code, signal) => done(code ?? signal)));
   void ended.then(release);
   if (copy) void ended.then(() => rm(copy, { recursive: true, maxRetries: 3 }));

@@ -40,7 +40,7 @@ func slow(t *testing.T) {
 	}
 }
 
-var startShared = sync.OnceValues(func() (*harness.Cluster, error) { return harness.Start() })
+var startShared = sync.OnceValues(func() (*harness.Cluster, error) { return harness.StartDistant() })
 
 // shared returns the shared cluster, which has the demo's series. Alice holds the pass. The
 // test must not run in parallel, and must not disturb a node.
@@ -52,6 +52,9 @@ func shared(t testing.TB) *site {
 	}
 	if sharedSite == nil {
 		sharedSite = newSite(t, c)
+	}
+	if _, isBenchmark := t.(*testing.B); isBenchmark {
+		c.SetProviderDelay(t, 0) // benchmarks measure the nodes' own time
 	}
 	sharedSite.awaitReady(t)
 	if sharedSite.holder.Address != sharedSite.alice.Address {
@@ -72,7 +75,7 @@ func own(t *testing.T, films ...string) *site {
 // start starts a cluster for this test alone. Without films it has the demo's series.
 func start(t *testing.T, films ...string) *site {
 	t.Helper()
-	c, err := harness.Start(films...)
+	c, err := harness.StartDistant(films...)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -24,9 +24,16 @@ const readyBound = 3 * time.Minute
 
 // Start runs `streamgate demo --json` on a reserved block of ports, without episodes in the background. The caller
 // ends it with Stop. Without files or flags, it continues from a copy of the prepared demo.
-func Start(files ...string) (*Cluster, error) {
+func Start(files ...string) (*Cluster, error) { return startWith(nil, files) }
+
+// StartDistant is Start with a provider that is ProviderDelay away from the nodes. Cluster.RPC has no delay.
+func StartDistant(files ...string) (*Cluster, error) {
+	return startWith([]string{"STREAMGATE_DEVCHAIN_PROVIDER_DELAY=" + ProviderDelay.String()}, files)
+}
+
+func startWith(variables, files []string) (*Cluster, error) {
 	if len(files) > 0 {
-		return StartBinary(Binary(), append([]string{"--episodes=1"}, files...)...)
+		return startDemo(Binary(), variables, append([]string{"--episodes=1"}, files...)...)
 	}
 
 	folder, err := os.MkdirTemp("", "streamgate-demo-")
@@ -37,7 +44,7 @@ func Start(files ...string) (*Cluster, error) {
 		return nil, errors.Join(err, os.RemoveAll(folder))
 	}
 
-	c, err := StartBinary(Binary(), "--episodes=1", "--data", folder)
+	c, err := startDemo(Binary(), variables, "--episodes=1", "--data", folder)
 	if err != nil {
 		return nil, errors.Join(err, os.RemoveAll(folder))
 	}
@@ -62,10 +69,10 @@ func copyDemo(folder string) error {
 	return err
 }
 
-// Demo is Start in a test. When the test ends, the demo must stop cleanly.
+// Demo is StartDistant in a test. When the test ends, the demo must stop cleanly.
 func Demo(t testing.TB, files ...string) *Cluster {
 	t.Helper()
-	c, err := Start(files...)
+	c, err := StartDistant(files...)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -78,7 +85,10 @@ func Demo(t testing.TB, files ...string) *Cluster {
 }
 
 // StartBinary runs the demo of the given streamgate binary.
-func StartBinary(bin string, files ...string) (*Cluster, error) {
+func StartBinary(bin string, files ...string) (*Cluster, error) { return startDemo(bin, nil, files...) }
+
+// startDemo runs a demo with variables, which the environment can override.
+func startDemo(bin string, variables []string, files ...string) (*Cluster, error) {
 	block, err := ports.Reserve()
 	if err != nil {
 		return nil, err
@@ -86,6 +96,7 @@ func StartBinary(bin string, files ...string) (*Cluster, error) {
 	c := &Cluster{Bin: bin, ports: block}
 	args := append([]string{"demo", "--json", "--no-browser", "--log-level", "info", "--ports", strconv.Itoa(block.Base)}, files...)
 	c.cmd = exec.Command(c.Bin, args...)
+	c.cmd.Env = append(variables, os.Environ()...)
 	c.cmd.Stderr = os.Stderr
 	c.cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGTERM}
 	out, err := c.cmd.StdoutPipe()

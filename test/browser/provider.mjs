@@ -1,0 +1,10 @@
+// Controls the provider through which a demo's nodes reach the chain. Wallets and `demo.rpc` reach it directly.
+import { createClient, http } from 'viem';
+
+const call = (demo, method, value) => createClient({ transport: http(demo.rpc) }).request({ method, params: [value] });
+
+/** Sets the round trip to the provider. */
+export const setProviderDelay = (demo, milliseconds) => call(demo, 'dev_setProviderDelay', milliseconds);
+
+/** Makes all requests to the provider fail, or lets them through again. */
+export const setProviderDown = (demo, isDown) => call(demo, 'dev_setProviderDown', isDown);
