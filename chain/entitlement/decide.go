@@ -27,7 +27,8 @@ const (
 type Decider struct {
 	watchers    map[model.ChainID]*watch.Watcher
 	tracer      trace.Tracer
-	collections *lru.Cache[read, struct{}] // by collectionKey; see noteCollections
+	collections *lru.Cache[read, struct{}]               // by collectionKey; see noteCollections
+	sales       *lru.Cache[model.SaleRef, saleContracts] // see readSales
 
 	mu      sync.Mutex               // guards everything below
 	unnamed map[model.TokenRef]bool  // contracts that no gate names; see watchUnnamed
@@ -38,6 +39,7 @@ type Decider struct {
 func New(watchers ...*watch.Watcher) (*Decider, error) {
 	d := &Decider{watchers: map[model.ChainID]*watch.Watcher{}, unnamed: map[model.TokenRef]bool{}, batches: map[string]*recheckBatch{}, tracer: otel.Tracer("streamgate/chain/entitlement")}
 	d.collections, _ = lru.New[read, struct{}](maxCollections) // only fails for sizes below 1
+	d.sales, _ = lru.New[model.SaleRef, saleContracts](maxKnownSales)
 	for _, w := range watchers {
 		id := w.Chain().ID
 		if d.watchers[id] != nil {

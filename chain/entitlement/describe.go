@@ -4,10 +4,11 @@ import (
 	"context"
 	"fmt"
 	"math/big"
+	"sync"
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/streamgate/streamgate/chain/rpc"
+	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )
 
@@ -19,51 +20,48 @@ const (
 	maxListedIDs = 20
 )
 
-// detail is a call that describes something to people. take gets a result that did not fail.
-type detail struct {
-	chain model.ChainID
-	call  rpc.Call // without its block
-	take  func(data []byte)
-}
-
 // Describe compares what a wallet has of the contracts in a gate with what each rule asks for, and
-// reads sales. at are the blocks of a verdict; other chains are read at their heads. All calls of a
-// chain are sent together, and the watcher remembers those of its own decisions. What cannot be
-// read is left out.
+// reads sales. at are the blocks of a verdict; other chains are read at their heads. What cannot be
+// read is left out. If that leaves nothing, the error is Stale, so that an unreadable sale is not
+// mistaken for a contract of another kind.
 func (d *Decider) Describe(ctx context.Context, g model.Gate, w model.Wallet, at []model.BlockRef, sales []model.SaleRef) (model.RefusalDetails, error) {
 	points := d.pointsOf(g, at, sales)
-	decided := make(chan evaluation, 1)
-	var group errgroup.Group
-	group.Go(func() error {
-		defer close(decided)
-		if g.Public || len(points) < len(g.Chains()) {
-			return nil
-		}
-		e, err := evaluateAt(ctx, g, w, points)
-		if err == nil {
-			decided <- e
-		}
-		return err
-	})
 	var out model.RefusalDetails
+	var rules errgroup.Group
 	if !g.Public {
 		out.Rules, out.Omitted = requirements(g.Rule)
+		rules.Go(func() error { return completeRequirements(ctx, out.Rules, g, w, points) })
 	}
-	out.Sales = make([]model.Sale, len(sales))
-	var wanted []detail
-	for i := range out.Rules {
-		wanted = append(wanted, requirementDetails(&out.Rules[i], w)...)
+
+	var unread int
+	out.Sales, unread = d.readSales(ctx, points, sales, w)
+	if g.Public && len(out.Sales) == 0 && unread > 0 {
+		return out, fault.New("chain/entitlement.Describe", fault.Stale, "the sale cannot be read from its chain right now")
 	}
-	for i, ref := range sales {
-		wanted = append(wanted, saleDetails(&out.Sales[i], ref, w)...)
-	}
-	readDetails(ctx, points, wanted)
-	err := group.Wait()
-	if e, ok := <-decided; ok {
-		addAnswers(out.Rules, e.now)
-	}
-	out.Sales = completeSales(ctx, points, out, w)
+	err := rules.Wait()
 	return out, err
+}
+
+// completeRequirements adds names, balances and the answers of the rules. The watcher remembers the calls of its own
+// decisions, so after a refusal this usually takes one round trip.
+func completeRequirements(ctx context.Context, list []model.Requirement, g model.Gate, w model.Wallet, points []readPoint) error {
+	var wanted []detail
+	for i := range list {
+		wanted = append(wanted, requirementDetails(&list[i], w)...)
+	}
+	var details sync.WaitGroup
+	defer details.Wait()
+	details.Go(func() { newDetailReader(points).read(ctx, wanted) })
+
+	if len(points) < len(g.Chains()) {
+		return nil
+	}
+	e, err := evaluateAt(ctx, g, w, points)
+	if err != nil {
+		return err
+	}
+	addAnswers(list, e.now)
+	return nil
 }
 
 // pointsOf returns where to read the chains of a gate and of sales: at the given blocks, or else at
@@ -89,31 +87,6 @@ func (d *Decider) pointsOf(g model.Gate, at []model.BlockRef, sales []model.Sale
 		out = append(out, readPoint{source: watcher, head: b, confirmed: b, chainTime: b.Time})
 	}
 	return out
-}
-
-// readDetails makes the calls, one request for each chain.
-func readDetails(ctx context.Context, points []readPoint, wanted []detail) {
-	var group errgroup.Group
-	for _, p := range points {
-		var calls []rpc.Call
-		var of []detail
-		for _, q := range wanted {
-			if q.chain == p.head.Chain {
-				q.call.Block = p.head.Hash
-				calls, of = append(calls, q.call), append(of, q)
-			}
-		}
-		group.Go(func() error {
-			results, err := p.source.Read(ctx, calls)
-			for i, r := range results {
-				if err == nil && r.Err == nil && !r.Reverted && len(r.Data) > 0 {
-					of[i].take(r.Data)
-				}
-			}
-			return nil
-		})
-	}
-	_ = group.Wait() // never fails
 }
 
 // requirements lists the rules without parts, in their order.
@@ -167,7 +140,7 @@ func requirementDetails(h *model.Requirement, w model.Wallet) []detail {
 		balance = balanceOfID(w, h.TokenIDs[0])
 	}
 	ask := func(data string, take func([]byte)) detail {
-		return detail{h.Chain, rpc.Call{To: h.Contract, Data: []byte(data)}, take}
+		return detail{detailCall{h.Chain, h.Contract, data}, take}
 	}
 	out := []detail{
 		ask(balance, func(b []byte) { h.Held = decimal(b) }),

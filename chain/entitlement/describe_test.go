@@ -6,7 +6,11 @@ import (
 	"testing"
 	"time"
 
+	"github.com/ethereum/go-ethereum/common"
+
+	"github.com/streamgate/streamgate/chain/chains"
 	"github.com/streamgate/streamgate/chain/operator/sale"
+	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )
 
@@ -74,5 +78,57 @@ func TestDescribeWithoutAGateReadsSalesAlone(t *testing.T) {
 	d, err := w.decider.Describe(t.Context(), model.Gate{Public: true}, w.bob, nil, []model.SaleRef{ref})
 	if err != nil || len(d.Rules) != 0 || len(d.Sales) != 1 || d.Sales[0].PassName != "Pass" {
 		t.Errorf("%+v, %v", d, err)
+	}
+}
+
+func TestSalesTakeTwoRoundTripsAtFirstAndThenOne(t *testing.T) {
+	w := begin(t)
+	var refs []model.SaleRef
+	for i := range 8 {
+		terms := sale.Terms{Supply: 3, PerWallet: 2, Price: big.NewInt(int64(1 + i))}
+		if i%2 == 1 {
+			terms.Token = model.Address(common.HexToAddress(chains.DevDollar))
+		}
+		refs = append(refs, w.sell(t, terms, true))
+	}
+
+	for i, want := range []uint64{2, 1} {
+		if _, err := w.chain.Commit(); err != nil { // nothing is cached for a new block
+			t.Fatal(err)
+		}
+		wallet := model.Wallet{0xee, byte(i)}
+		at := w.decide(t, w.rule(0), wallet).Blocks
+		before := w.requests(t)
+		d, err := w.decider.Describe(t.Context(), model.Gate{Public: true}, wallet, at, refs)
+		if err != nil || len(d.Sales) != len(refs) {
+			t.Fatalf("%+v, %v", d, err)
+		}
+
+		if got := w.requests(t) - before; got != want {
+			t.Errorf("read %d took %d requests, want %d", i+1, got, want)
+		}
+		if s := d.Sales[1]; s.PassName != "Pass" || s.TokenPrice.Decimals != 6 || s.DomainName == "" || s.Obstacle != model.TooLittle {
+			t.Errorf("read %d: %+v", i+1, s)
+		}
+	}
+}
+
+func TestAnUnreadableSaleDiffersFromOneThatIsNotThere(t *testing.T) {
+	w := begin(t)
+	beforeTheSale := w.decide(t, w.rule(0), w.bob).Blocks
+	refs := []model.SaleRef{w.sell(t, sale.Terms{Supply: 3, PerWallet: 2}, true)}
+	describeAt := func(at []model.BlockRef) ([]model.Sale, error) {
+		d, err := w.decider.Describe(t.Context(), model.Gate{Public: true}, w.bob, at, refs)
+		return d.Sales, err
+	}
+
+	if sales, err := describeAt(w.decide(t, w.rule(0), w.bob).Blocks); len(sales) != 1 || err != nil {
+		t.Fatalf("%+v, %v", sales, err)
+	}
+	if sales, err := describeAt(beforeTheSale); len(sales) != 0 || err != nil {
+		t.Errorf("at a block without the remembered sale: %+v, %v", sales, err)
+	}
+	if _, err := describeAt([]model.BlockRef{{Chain: chainID, Number: 1, Hash: model.Hash{1}}}); fault.KindOf(err) != fault.Stale {
+		t.Errorf("at a block that the provider lacks: %v", err)
 	}
 }

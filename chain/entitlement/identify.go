@@ -33,7 +33,7 @@ func (d *Decider) Identify(ctx context.Context, chain model.ChainID, all []model
 	for _, a := range all {
 		calls = append(calls, inspectCall(a, ids, v.Head.Hash), rpc.Call{Block: v.Head.Hash, Data: balanceCode(a)})
 		for _, data := range []string{nameCall, symbolCall, supplyCall, decimalsCall} {
-			calls = append(calls, rpc.Call{Block: v.Head.Hash, To: a, Data: []byte(data)})
+			calls = append(calls, rpc.Call{Block: v.Head.Hash, To: a, Data: []byte(data), Bulk: true})
 		}
 	}
 	results, err := w.ReadApart(ctx, calls)

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/streamgate/streamgate/chain/operator/sale"
-	"github.com/streamgate/streamgate/chain/rpc"
 	"github.com/streamgate/streamgate/internal/model"
 )
 
@@ -16,63 +15,106 @@ const (
 	decimalsCall = "\x31\x3c\xe5\x67"
 )
 
-// saleDetails are the calls that read a sale. Pass stays zero if the contract is not a sale.
-func saleDetails(s *model.Sale, ref model.SaleRef, w model.Wallet) []detail {
-	stateOf := func(kind sale.Kind) detail {
-		return detail{ref.Chain, rpc.Call{To: ref.Contract, Data: kind.StateCall(w)}, func(b []byte) {
-			if read, err := kind.State(b); err == nil {
-				read.Balance, read.Coins = s.Balance, s.Coins
-				*s = read
-				s.SaleRef = ref
+// maxKnownSales bounds the sales whose contracts are remembered.
+const maxKnownSales = 4096
+
+// saleContracts are the contracts that a sale's terms name. The token is zero for the chain's coin.
+type saleContracts struct{ pass, token model.Address }
+
+// readSales returns the contracts that are sales, and the number that could not be read.
+//
+// A sale takes two round trips: its state, then its pass and its token. For a sale that was read before, the calls
+// of the second are sent with the first. That is only a guess: if a reorg has changed the terms, or the wallet
+// has bought for a token before, the calls that differ still follow.
+func (d *Decider) readSales(ctx context.Context, points []readPoint, refs []model.SaleRef, w model.Wallet) (sales []model.Sale, unread int) {
+	reader := newDetailReader(points)
+	all := make([]saleReading, len(refs))
+	var first, second []detail
+	for i, ref := range refs {
+		all[i] = saleReading{sale: model.Sale{SaleRef: ref}, wallet: w}
+		first = slices.Concat(first, all[i].stateDetails(), d.expectedDetails(ref, w))
+	}
+	reader.read(ctx, first)
+
+	for i := range all {
+		if s := all[i].sale; !s.Pass.IsZero() {
+			d.sales.Add(s.SaleRef, saleContracts{s.Pass, s.TokenPrice.Token})
+			second = append(second, all[i].remainingDetails()...)
+		}
+	}
+	reader.read(ctx, second)
+
+	for i := range all {
+		switch r := &all[i]; {
+		case reader.lacksAny(r.required):
+			unread++
+		case r.sale.Pass.IsZero(): // not a sale
+		case r.token == nil || r.token.Finish():
+			sales = append(sales, r.sale)
+		}
+	}
+	return sales, unread
+}
+
+// expectedDetails returns the calls that followed a sale's state the last time. They fill in a copy, which is dropped.
+func (d *Decider) expectedDetails(ref model.SaleRef, w model.Wallet) []detail {
+	known, ok := d.sales.Get(ref)
+	if !ok {
+		return nil
+	}
+	guess := saleReading{sale: model.Sale{SaleRef: ref, Pass: known.pass}, wallet: w}
+	guess.sale.TokenPrice.Token = known.token
+	return guess.remainingDetails()
+}
+
+// saleReading is a sale while it is read for a wallet.
+type saleReading struct {
+	sale     model.Sale
+	wallet   model.Wallet
+	token    *sale.TokenReader // nil for the chain's coin
+	required []detail          // the sale is not shown unless these are answered
+}
+
+func (r *saleReading) detail(to model.Address, data []byte, take func([]byte)) detail {
+	return detail{detailCall{r.sale.Chain, to, string(data)}, take}
+}
+
+// stateDetails ask for the state of both kinds of sales. Pass stays zero if the contract is neither.
+func (r *saleReading) stateDetails() (out []detail) {
+	for _, kind := range []sale.Kind{sale.ForCoins, sale.ForToken} {
+		out = append(out, r.detail(r.sale.Contract, kind.StateCall(r.wallet), func(b []byte) {
+			if state, err := kind.State(b); err == nil {
+				state.SaleRef = r.sale.SaleRef
+				r.sale = state
 			}
-		}}
+		}))
 	}
-	return []detail{
-		stateOf(sale.ForCoins),
-		stateOf(sale.ForToken),
-		{ref.Chain, rpc.Call{Data: balanceCode(ref.Contract)}, func(b []byte) { s.Balance = decimal(b) }},
-		{ref.Chain, rpc.Call{Data: balanceCode(w)}, func(b []byte) { s.Coins = decimal(b) }},
+	r.required = append(r.required, out...)
+	return out
+}
+
+// remainingDetails ask for the name of the pass, for balances, and for what the token says.
+func (r *saleReading) remainingDetails() []detail {
+	s := &r.sale
+	out := []detail{
+		r.detail(s.Pass, []byte(nameCall), func(b []byte) { s.PassName = shownText(b) }),
+		r.detail(model.Address{}, balanceCode(r.wallet), func(b []byte) { s.Coins = decimal(b) }),
 	}
+	if !s.IsForToken() {
+		return append(out, r.detail(model.Address{}, balanceCode(s.Contract), func(b []byte) { s.Balance = decimal(b) }))
+	}
+
+	r.token = sale.NewTokenReader(s, r.wallet)
+	for _, call := range r.token.Reads() {
+		ofToken := r.detail(s.TokenPrice.Token, call.Data, call.Take)
+		out = append(out, ofToken)
+		r.required = append(r.required, ofToken)
+	}
+	return out
 }
 
 // balanceCode is code that returns the coins of an account: PUSH20 account, BALANCE, and RETURN of
 // the word.
 func balanceCode(a model.Address) []byte {
 	return append(append([]byte{0x73}, a[:]...), 0x31, 0x60, 0, 0x52, 0x60, word, 0x60, 0, 0xf3)
-}
-
-// completeSales removes contracts that are not sales, and adds the names of the passes and what tokens say. Most
-// passes are in the gate, whose names are known.
-func completeSales(ctx context.Context, points []readPoint, h model.RefusalDetails, w model.Wallet) []model.Sale {
-	sales := slices.DeleteFunc(h.Sales, func(s model.Sale) bool { return s.Pass.IsZero() })
-	var wanted []detail
-	tokens := make([]*sale.TokenReader, len(sales))
-	for i := range sales {
-		s := &sales[i]
-		for _, held := range h.Rules {
-			if held.Chain == s.Chain && held.Contract == s.Pass {
-				s.PassName = held.Name
-			}
-		}
-		if s.PassName == "" {
-			wanted = append(wanted, detail{s.Chain, rpc.Call{To: s.Pass, Data: []byte(nameCall)}, func(b []byte) { s.PassName = shownText(b) }})
-		}
-		if s.IsForToken() {
-			s.Balance = ""
-			tokens[i] = sale.NewTokenReader(s, w)
-			for _, read := range tokens[i].Reads() {
-				wanted = append(wanted, detail{s.Chain, rpc.Call{To: s.TokenPrice.Token, Data: read.Data}, read.Take})
-			}
-		}
-	}
-	if len(wanted) > 0 {
-		readDetails(ctx, points, wanted)
-	}
-	var out []model.Sale
-	for i, token := range tokens {
-		if token == nil || token.Finish() {
-			out = append(out, sales[i])
-		}
-	}
-	return out
 }

@@ -32,7 +32,7 @@ type Call struct {
 	// its own, so that it cannot leave others without gas.
 	Gas uint64
 	// Bulk lets the call share a request with calls of other contracts, by code that gives each
-	// its own gas. Use it for reads of many contracts for which no viewer waits.
+	// its own gas. So a call that reverts need not be repeated. Use it for reads that admit no viewer.
 	Bulk bool
 }
 

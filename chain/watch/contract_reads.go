@@ -19,6 +19,8 @@ const (
 	// prefetchWorkers send only expected calls, so that a cut-off does not wait for the reads of
 	// arriving viewers. The logs of a block may arrive in several bursts.
 	prefetchWorkers = 4
+	// bulkWorkers send the calls with Bulk, so that no decision waits for names and prices.
+	bulkWorkers = 2
 	// maxBatch bounds the reads of one batch, maxQueue those that wait for one.
 	maxBatch = 1_000
 	maxQueue = 20_000
@@ -38,6 +40,7 @@ type readKey struct {
 	to    model.Address
 	data  string
 	gas   uint64
+	bulk  bool // such a call is static, so its result may differ
 }
 
 // pendingRead is a call that has not returned yet, shared by all callers that want its result.
@@ -60,8 +63,8 @@ type readQueue struct {
 // block arrives meanwhile. So a result read at the head is dropped when the head changes, and read
 // again once its block has a child.
 type reader struct {
-	cache, longCache      *lru.Cache[readKey, rpc.Result]
-	requested, prefetched readQueue
+	cache, longCache            *lru.Cache[readKey, rpc.Result]
+	requested, prefetched, bulk readQueue
 
 	mu       sync.Mutex // guards everything below
 	pending  map[readKey]*pendingRead
@@ -74,18 +77,24 @@ func newReader() (*reader, error) {
 	known, err := lru.New[readKey, rpc.Result](maxCachedReads)
 	long, _ := lru.New[readKey, rpc.Result](maxCachedLongReads) // only fails for sizes below 1
 	return &reader{cache: known, longCache: long, pending: map[readKey]*pendingRead{},
-		requested: readQueue{work: make(chan struct{}, readWorkers)}, prefetched: readQueue{work: make(chan struct{}, prefetchWorkers)}}, err
+		requested: readQueue{work: make(chan struct{}, readWorkers)}, prefetched: readQueue{work: make(chan struct{}, prefetchWorkers)},
+		bulk: readQueue{work: make(chan struct{}, bulkWorkers)}}, err
 }
 
 // Read calls contracts at the hashes of canonical blocks. Concurrent callers share batches and
 // equal calls, and results are cached, so a block may have left the canonical chain since it was
 // read; the journal reports that. The error is Stale if no provider answers in time; the failure
-// of a single call is in its Result.
+// of a single call is in its Result. If all calls have Bulk, they wait in a queue of their own.
 func (w *Watcher) Read(ctx context.Context, calls []rpc.Call) ([]rpc.Result, error) {
 	const op = "chain/watch.Read"
 	out := make([]rpc.Result, len(calls))
 	waiting := make([]*pendingRead, len(calls))
-	if err := w.reader.enqueue(&w.reader.requested, calls, out, waiting); err != nil {
+	queue := &w.reader.requested
+	if !slices.ContainsFunc(calls, func(c rpc.Call) bool { return !c.Bulk }) {
+		queue = &w.reader.bulk
+	}
+
+	if err := w.reader.enqueue(queue, calls, out, waiting); err != nil {
 		return nil, fault.Wrap(op, err)
 	}
 	for i, r := range waiting {
@@ -117,7 +126,7 @@ func (r *reader) enqueue(q *readQueue, calls []rpc.Call, out []rpc.Result, waiti
 		return fault.New("chain/watch.enqueue", fault.Unavailable, "read queue is full: %d waiting, limit %d", len(q.reads), maxQueue)
 	}
 	for i, c := range calls {
-		k := readKey{c.Block, c.To, string(c.Data), c.Gas}
+		k := readKey{c.Block, c.To, string(c.Data), c.Gas, c.Bulk}
 		known, ok := r.cache.Get(k)
 		if !ok {
 			known, ok = r.longCache.Get(k)
@@ -163,7 +172,7 @@ func (w *Watcher) readWorker(ctx context.Context, q *readQueue) {
 		}
 		calls := make([]rpc.Call, len(batch))
 		for i, r := range batch {
-			calls[i] = rpc.Call{Block: r.key.block, To: r.key.to, Data: []byte(r.key.data), Gas: r.key.gas}
+			calls[i] = rpc.Call{Block: r.key.block, To: r.key.to, Data: []byte(r.key.data), Gas: r.key.gas, Bulk: r.key.bulk}
 		}
 		results, err := w.ask(ctx, calls)
 		w.reader.finish(batch, results, err)

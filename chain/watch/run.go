@@ -37,6 +37,9 @@ func (w *Watcher) Run(ctx context.Context) error {
 	for range readWorkers {
 		workers.Go(func() { w.readWorker(ctx, &w.reader.requested) })
 	}
+	for range bulkWorkers {
+		workers.Go(func() { w.readWorker(ctx, &w.reader.bulk) })
+	}
 	for range prefetchWorkers {
 		workers.Go(func() { w.readWorker(ctx, &w.reader.prefetched) })
 	}
