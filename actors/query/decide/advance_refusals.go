@@ -35,7 +35,8 @@ const (
 	maxRecentHolders = 8
 	// maxLosers bounds the wallets for which one batch of changes is decided in advance.
 	maxLosers = 256
-	// advanceRefusalTimeout bounds the advance decisions about one batch. Edges wait no longer for an answer.
+	// advanceRefusalTimeout bounds the advance decisions about one batch, which take one round trip to the provider.
+	// Sessions have suspended themselves by then.
 	advanceRefusalTimeout = 500 * time.Millisecond
 	// maxAdvanceDecisions bounds the advance decisions under way.
 	maxAdvanceDecisions = 16

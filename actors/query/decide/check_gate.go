@@ -20,6 +20,8 @@ const (
 	// minCheckTimeout is the shortest time that one watcher gets. It may take a moment to see a
 	// contract that was deployed in the newest block.
 	minCheckTimeout = 2 * time.Second
+	// replyTime is how much longer the asker waits than the watcher may take.
+	replyTime = 500 * time.Millisecond
 	// maxFaults bounds the faults in an answer. No gate has that many parts to check.
 	maxFaults = 256
 )
@@ -40,7 +42,7 @@ func (c *Client) CheckGate(ctx context.Context, gate json.RawMessage) ([]model.G
 	share := max(minCheckTimeout, checkTimeout/time.Duration(len(watchers))) // leaves time for the others
 	m := &v1.CheckGateRequest{GateJson: gate, PatienceMillis: millis(share)}
 	never := func(error) bool { return false }
-	faults, err := inTurn(ctx, watchers, share+c.cfg.Patience, never, func(ctx context.Context, n model.Node) (out []model.GateFault, err error) {
+	faults, err := inTurn(ctx, watchers, share+replyTime, never, func(ctx context.Context, n model.Node) (out []model.GateFault, err error) {
 		r, err := ask.Typed[*v1.CheckGateReply](ctx, c.asker, n, kit.Decide, m)
 		if len(r.GetFaults()) > maxFaults {
 			return nil, fault.New(op, fault.Unsupported, "%d faults, limit %d", len(r.GetFaults()), maxFaults)

@@ -37,11 +37,16 @@ type Viewer interface {
 
 // ClientConfig configures a Client. Zero values mean the defaults.
 type ClientConfig struct {
-	// Patience bounds a decision, all watchers together: 500 ms.
+	// Patience bounds a decision, all watchers together: 2 s.
 	Patience time.Duration
-	// Hedge is how long a watcher may take before the next one is asked too: a third of Patience.
+	// Hedge is how long a watcher may take before the next one is asked too: a twelfth of Patience.
 	Hedge time.Duration
 }
+
+// defaultPatience covers six round trips of 300 ms to the provider. A plain pass takes one. A subscription's first
+// decision takes up to five: the contract's recent logs, the wallet's tokens, their state, a repeat of calls that
+// reverted, and a contract account's signature. A session that plays does not wait that long: it suspends itself.
+const defaultPatience = 2 * time.Second
 
 // maxCertificates bounds the watchers' certificates that proofs share. An edge keeps a proof for
 // each of up to 100,000 sessions.
@@ -60,8 +65,8 @@ type Client struct {
 
 // NewClient makes a Client.
 func NewClient(cfg ClientConfig, a Asker, v Viewer) *Client {
-	cfg.Patience = cmp.Or(cfg.Patience, 500*time.Millisecond)
-	cfg.Hedge = cmp.Or(cfg.Hedge, cfg.Patience/3)
+	cfg.Patience = cmp.Or(cfg.Patience, defaultPatience)
+	cfg.Hedge = cmp.Or(cfg.Hedge, cfg.Patience/12)
 	certs, _ := lru.New[string, string](maxCertificates) // only fails for sizes below 1
 	return &Client{cfg: cfg, asker: a, viewer: v, refusals: newAdvanceRefusals(), certs: certs,
 		chains: memo.New[[]model.ChainID](maxKnownGateBytes)}

@@ -140,7 +140,7 @@ func TestDecisionFailsAfterPatience(t *testing.T) {
 			answers: answers{"a": notAnswering, "b": notAnswering}}
 		start := time.Now()
 		_, err := decideIn(t, w, gate)
-		if took := time.Since(start); fault.KindOf(err) != fault.Stale || took != 500*time.Millisecond {
+		if took := time.Since(start); fault.KindOf(err) != fault.Stale || took != 2*time.Second {
 			t.Errorf("%v after %s", err, took)
 		}
 	})
@@ -198,7 +198,7 @@ func TestNearWatcherThatHangsIsAskedLastForAWhile(t *testing.T) {
 				time.Sleep(360 * time.Millisecond) // fake time
 				return allowing("far")(ctx, m)
 			}}}
-		c := decide.NewClient(decide.ClientConfig{}, w, w)
+		c := decide.NewClient(decide.ClientConfig{Patience: 500 * time.Millisecond, Hedge: 166 * time.Millisecond}, w, w)
 		if _, err := c.Decide(t.Context(), []byte(gate), model.Wallet{1}, nil); fault.KindOf(err) != fault.Stale {
 			t.Fatalf("first question: %v", err)
 		}

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+
 	"github.com/streamgate/streamgate/actors/kit"
 	"github.com/streamgate/streamgate/cluster/ask"
 	"github.com/streamgate/streamgate/internal/fault"
@@ -15,12 +17,14 @@ import (
 )
 
 const (
-	// maxDescribing bounds the refusals that a watcher describes at a time. Decisions, for which more
-	// viewers wait, have their own slots.
-	maxDescribing = 32
-	// describeTimeout bounds the description of a refusal, all watchers together. It delays the
-	// refusal, so it is as short as the time for the decision.
-	describeTimeout = 500 * time.Millisecond
+	// maxDescribing bounds the questions that a watcher answers at a time. Their reads share requests. A refusal with
+	// sales asks two, so this is enough for 200 refusals a second if each takes 600 ms. Decisions have their own slots.
+	maxDescribing = 256
+	// maxDescribeTime bounds a description, all watchers together, unless the caller's deadline is earlier. It covers
+	// two round trips to the provider, or five if that runs no bulk calls, and the wait for other reads before each.
+	maxDescribeTime = 5 * time.Second
+	// describeHedge is how long a watcher may take before the next one is asked too: over two round trips of 300 ms.
+	describeHedge = 750 * time.Millisecond
 )
 
 // Describer reads what the page of a refused viewer shows. It may be called concurrently and must
@@ -84,37 +88,89 @@ func (s *DescribeService) answer(ctx context.Context, m *v1.DescribeRequest) (mo
 	return s.describer.Describe(ctx, m.GetGateJson(), wallet, blocks, sales)
 }
 
-// Describe asks a watcher what a refused wallet holds of the contracts in a gate at the blocks of the
-// refusal, and what is on sale. The gate may be nil. It fails with Stale if no watcher could answer.
+// Describe asks watchers what a refused wallet holds of the contracts in a gate at the blocks of the
+// refusal, and what is on sale. The gate may be nil. It leaves out what cannot be read before ctx ends,
+// and fails with Stale if that leaves nothing.
 func (c *Client) Describe(ctx context.Context, gate json.RawMessage, wallet model.Wallet, at []model.BlockRef, sales []model.SaleRef) (model.RefusalDetails, error) {
 	const op = "actors/query/decide.Describe"
-	var chains []model.ChainID
+	parts := saleParts(sales)
 	if gate != nil {
-		var err error
-		if chains, err = c.chainsOf(gate); err != nil {
+		chains, err := c.chainsOf(gate)
+		if err != nil {
 			return model.RefusalDetails{}, fault.Wrap(op, err)
 		}
+		if len(chains) == 0 && len(sales) > 0 { // any watcher can describe a list of wallets
+			chains = parts[0].chains
+		}
+		parts = append(parts, describePart{chains: chains, gate: gate})
 	}
-	if len(chains) == 0 { // any watcher of the sales' chains
-		for _, s := range sales {
-			if !slices.Contains(chains, s.Chain) {
-				chains = append(chains, s.Chain)
-			}
+
+	ctx, cancel := context.WithTimeout(ctx, maxDescribeTime)
+	defer cancel()
+	answers := make([]model.RefusalDetails, len(parts))
+	var questions errgroup.Group
+	for i, part := range parts {
+		questions.Go(func() (err error) {
+			answers[i], err = c.describePart(ctx, part, wallet, at)
+			return err
+		})
+	}
+	err := questions.Wait()
+
+	out := joinDetails(answers, sales)
+	if len(out.Rules)+len(out.Sales) == 0 {
+		return out, fault.As(op, fault.Stale, err)
+	}
+	return out, nil
+}
+
+// describePart is one question of a description: the gate, or some sales of one chain. Each fails alone.
+type describePart struct {
+	chains []model.ChainID
+	gate   json.RawMessage
+	sales  []model.SaleRef
+}
+
+func saleParts(sales []model.SaleRef) (parts []describePart) {
+	byChain := map[model.ChainID][]model.SaleRef{}
+	for _, s := range sales {
+		byChain[s.Chain] = append(byChain[s.Chain], s)
+	}
+	for chain, all := range byChain {
+		for some := range slices.Chunk(all, codec.MaxSales) {
+			parts = append(parts, describePart{chains: []model.ChainID{chain}, sales: some})
 		}
 	}
-	watchers := c.watchers(chains, wallet)
-	if len(watchers) == 0 || len(chains) == 0 {
-		return model.RefusalDetails{}, fault.New(op, fault.Stale, "no live node watches chains %v", chains)
+	return parts
+}
+
+// describePart asks one question. ctx must have a deadline.
+func (c *Client) describePart(ctx context.Context, part describePart, wallet model.Wallet, at []model.BlockRef) (model.RefusalDetails, error) {
+	watchers := c.watchers(part.chains, wallet)
+	if len(watchers) == 0 || len(part.chains) == 0 {
+		return model.RefusalDetails{}, fault.New("actors/query/decide.describePart", fault.Stale, "no live node watches chains %v", part.chains)
 	}
-	ctx, cancel := context.WithTimeout(ctx, describeTimeout)
-	defer cancel()
-	m := &v1.DescribeRequest{GateJson: gate, Wallet: wallet[:], Blocks: codec.BlockRefs(at), Sales: codec.SaleRefs(sales), PatienceMillis: millis(describeTimeout)}
-	d, err := hedged(ctx, c.cfg.Hedge, watchers, func(ctx context.Context, n model.Node) (model.RefusalDetails, error) {
+
+	deadline, _ := ctx.Deadline()
+	patience := max(time.Until(deadline)*9/10, time.Millisecond) // leaves time for a reply with what was read by then
+	m := &v1.DescribeRequest{GateJson: part.gate, Wallet: wallet[:], Blocks: codec.BlockRefs(at),
+		Sales: codec.SaleRefs(part.sales), PatienceMillis: millis(patience)}
+	return hedged(ctx, min(describeHedge, patience/3), watchers, func(ctx context.Context, n model.Node) (model.RefusalDetails, error) {
 		r, err := ask.Typed[*v1.DescribeReply](ctx, c.asker, n, kit.Describe, m)
 		if err != nil {
 			return model.RefusalDetails{}, err
 		}
 		return codec.RefusalDetailsOf(r)
 	})
-	return d, fault.As(op, fault.Stale, err)
+}
+
+// joinDetails makes one description of several, with the sales in the given order.
+func joinDetails(parts []model.RefusalDetails, order []model.SaleRef) (out model.RefusalDetails) {
+	for _, part := range parts {
+		out.Rules = append(out.Rules, part.Rules...)
+		out.Omitted += part.Omitted
+		out.Sales = append(out.Sales, part.Sales...)
+	}
+	slices.SortFunc(out.Sales, func(a, b model.Sale) int { return slices.Index(order, a.SaleRef) - slices.Index(order, b.SaleRef) })
+	return out
 }

@@ -15,7 +15,8 @@ import (
 )
 
 const (
-	// identifyTimeout is how long one watcher may take to look at addresses.
+	// identifyTimeout is how long one watcher may take to look at addresses: one round trip to the provider for a
+	// few, and four for MaxIdentified.
 	identifyTimeout = 2 * time.Second
 	// MaxIdentified bounds the addresses of one question.
 	MaxIdentified = 50

@@ -13,7 +13,7 @@ import (
 
 const (
 	// detailsTimeout bounds how long a refusal waits for its details.
-	detailsTimeout = 600 * time.Millisecond
+	detailsTimeout = 3 * time.Second // one round trip to the provider, or the decision's own three again if a block has arrived
 	// waitGap is the longest pause between the refusals of a viewer who is still waiting for a pass. Only the first is recorded.
 	waitGap = 2 * time.Minute
 )
