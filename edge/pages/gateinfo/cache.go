@@ -3,8 +3,12 @@ package gateinfo
 import (
 	"context"
 	"encoding/json"
+	"maps"
+	"slices"
 	"sync"
 	"time"
+
+	"golang.org/x/sync/semaphore"
 
 	"github.com/streamgate/streamgate/internal/model"
 )
@@ -22,6 +26,7 @@ const (
 // Watchers read the chains. Describe must return when ctx ends.
 type Watchers interface {
 	// Describe reads the contracts of a gate, which may be nil, and sales. It leaves out contracts that are not sales.
+	// It also leaves out sales that it cannot read, and fails if that leaves none.
 	Describe(ctx context.Context, gate json.RawMessage, w model.Wallet, at []model.BlockRef, sales []model.SaleRef) (model.RefusalDetails, error)
 }
 
@@ -30,19 +35,19 @@ type Cache struct {
 	watchers Watchers
 	wake     chan struct{}
 
-	mu      sync.Mutex // guards the rest
-	names   table[model.TokenRef, contractInfo]
-	sales   table[model.SaleRef, model.Sale]
-	next    chan struct{} // closed when the keys that are queued now have been read
-	current chan struct{} // the same for the keys that are being read
+	mu     sync.Mutex // guards the rest
+	names  table[model.TokenRef, contractInfo]
+	sales  table[model.SaleRef, model.Sale]
+	next   chan struct{}                         // closed when the keys that are queued now have been read
+	rounds map[chan struct{}]bool                // the same for each round under way
+	slots  map[model.ChainID]*semaphore.Weighted // for reads, first come, first served
 }
 
 // New returns an empty Cache, which fills while Run is running.
 func New(w Watchers) *Cache {
-	c := &Cache{watchers: w, wake: make(chan struct{}, 1), next: make(chan struct{}), current: make(chan struct{}),
+	return &Cache{watchers: w, wake: make(chan struct{}, 1), next: make(chan struct{}),
+		rounds: map[chan struct{}]bool{}, slots: map[model.ChainID]*semaphore.Weighted{},
 		names: newTable[model.TokenRef, contractInfo](), sales: newTable[model.SaleRef, model.Sale]()}
-	close(c.current)
-	return c
 }
 
 // Needs summarises a gate. Pending is true if a name is missing that is being read.
@@ -114,13 +119,16 @@ func (c *Cache) Wait(ctx context.Context) {
 		return
 	}
 	c.mu.Lock()
-	done := c.current
+	rounds := slices.Collect(maps.Keys(c.rounds))
 	if len(c.names.queue)+len(c.sales.queue) > 0 {
-		done = c.next
+		rounds = append(rounds, c.next)
 	}
 	c.mu.Unlock()
-	select {
-	case <-done:
-	case <-ctx.Done():
+
+	for _, done := range rounds {
+		select {
+		case <-done:
+		case <-ctx.Done():
+		}
 	}
 }
