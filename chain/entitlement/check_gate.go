@@ -6,6 +6,8 @@ import (
 	"slices"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+
 	"github.com/streamgate/streamgate/chain/rpc"
 	"github.com/streamgate/streamgate/chain/watch"
 	"github.com/streamgate/streamgate/internal/fault"
@@ -32,7 +34,7 @@ type gateContract struct {
 // Check finds reasons why nobody, or none of the intended viewers, could pass a gate: a contract
 // is of another kind than its rule reads, or the providers do not keep the state that its
 // confirmations need. It fails with Stale if a chain does not answer before ctx ends.
-func (d *Decider) Check(ctx context.Context, g model.Gate) (out []model.GateFault, err error) {
+func (d *Decider) Check(ctx context.Context, g model.Gate) ([]model.GateFault, error) {
 	const op = "chain/entitlement.Check"
 	all := gateContracts(g.Rule, "")
 	if g.Bound != nil {
@@ -40,37 +42,52 @@ func (d *Decider) Check(ctx context.Context, g model.Gate) (out []model.GateFaul
 			all = append(all, gateContract{fmt.Sprintf("/token_bound/%d/contract", i), "erc721", a.Chain, a.Contract, a.TokenIDs})
 		}
 	}
-	for _, c := range g.Chains() {
-		w, err := d.watcher(c)
-		if err != nil {
-			return nil, fault.Wrap(op, err)
-		}
+
+	faults := make([][]model.GateFault, len(g.Chains()))
+	chains, ctx := errgroup.WithContext(ctx)
+	for i, c := range g.Chains() {
 		here := slices.DeleteFunc(slices.Clone(all), func(n gateContract) bool { return n.chain != c })
-		changed := w.HeadChanged()
-		faults, empty, err := checkContracts(ctx, w, g, here)
-		if empty && err == nil {
-			// The creator may have deployed the contract a moment ago through another provider.
-			wait := deploymentWait
-			if by, ok := ctx.Deadline(); ok {
-				wait = min(wait, time.Until(by)/2)
-			}
-			select {
-			case <-changed:
-			case <-time.After(wait):
-			}
-			faults, _, err = checkContracts(ctx, w, g, here)
-		}
-		if err != nil {
-			return nil, fault.Wrap(op, err)
-		}
-		out = append(out, faults...)
-		if deep, err := checkConfirmations(ctx, w, g); err != nil {
-			return nil, fault.Wrap(op, err)
-		} else if deep != nil {
-			out = append(out, *deep)
-		}
+		chains.Go(func() (err error) {
+			faults[i], err = d.checkChain(ctx, g, c, here)
+			return err
+		})
 	}
-	return out, nil
+	if err := chains.Wait(); err != nil {
+		return nil, fault.Wrap(op, err)
+	}
+	return slices.Concat(faults...), nil
+}
+
+// checkChain is Check for the contracts and the confirmations of one chain.
+func (d *Decider) checkChain(ctx context.Context, g model.Gate, c model.ChainID, contracts []gateContract) ([]model.GateFault, error) {
+	w, err := d.watcher(c)
+	if err != nil {
+		return nil, err
+	}
+
+	changed := w.HeadChanged()
+	faults, empty, err := checkContracts(ctx, w, g, contracts)
+	if empty && err == nil {
+		// The creator may have deployed the contract a moment ago through another provider.
+		wait := deploymentWait
+		if by, ok := ctx.Deadline(); ok {
+			wait = min(wait, time.Until(by)/2)
+		}
+		select {
+		case <-changed:
+		case <-time.After(wait):
+		}
+		faults, _, err = checkContracts(ctx, w, g, contracts)
+	}
+	if err != nil {
+		return nil, err
+	}
+
+	deep, err := checkConfirmations(ctx, w, g)
+	if deep != nil {
+		faults = append(faults, *deep)
+	}
+	return faults, err
 }
 
 // gateContracts lists the contracts of a rule; at is the rule's JSON pointer.

@@ -9,6 +9,7 @@ import (
 	"go.opentelemetry.io/otel"
 	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/trace"
+	"golang.org/x/sync/errgroup"
 
 	"github.com/streamgate/streamgate/chain/watch"
 	"github.com/streamgate/streamgate/internal/fault"
@@ -86,18 +87,23 @@ func (d *Decider) Decide(ctx context.Context, g model.Gate, w model.Wallet, atLe
 	}
 }
 
-// watch adds the contracts to those whose events the watchers' journals hold.
+// watch adds the contracts to those whose events the watchers' journals hold. New contracts cost a round trip, which
+// they share.
 func (d *Decider) watch(ctx context.Context, contracts []model.TokenRef) error {
+	byWatcher := map[*watch.Watcher][]model.Address{}
 	for _, ref := range contracts {
 		watcher, err := d.watcher(ref.Chain)
 		if err != nil {
 			return err
 		}
-		if err := watcher.Watch(ctx, ref.Contract); err != nil {
-			return err
-		}
+		byWatcher[watcher] = append(byWatcher[watcher], ref.Contract)
 	}
-	return nil
+
+	var chains errgroup.Group
+	for watcher, addresses := range byWatcher {
+		chains.Go(func() error { return watcher.Watch(ctx, addresses...) })
+	}
+	return chains.Wait()
 }
 
 func (d *Decider) watcher(c model.ChainID) (*watch.Watcher, error) {

@@ -3,6 +3,9 @@ package entitlement
 import (
 	"context"
 	"slices"
+	"sync"
+
+	"golang.org/x/sync/errgroup"
 
 	"github.com/streamgate/streamgate/chain/rpc"
 	"github.com/streamgate/streamgate/internal/fault"
@@ -19,9 +22,11 @@ const (
 	// maxReadBatch bounds the reads per request, so that other reads, for which viewers wait, get
 	// their turn.
 	maxReadBatch = 1_000
+	// maxSearches bounds the searches for tokens that one evaluation runs at a time on a chain. Each is a request.
+	maxSearches = 8
 )
 
-// source is a chain that facts are read from: a watcher, or an archive node.
+// source is a chain that facts are read from: a watcher, or an archive node. It is called concurrently.
 type source interface {
 	// Read calls contracts at block hashes.
 	Read(ctx context.Context, calls []rpc.Call) ([]rpc.Result, error)
@@ -85,18 +90,58 @@ func evaluateAll(ctx context.Context, rights []Right, points []readPoint) ([]eva
 		if len(missing)+len(atHead) > limit {
 			return nil, fault.New(op, fault.Unsupported, "the gate needs more than %d reads of the chain for %d wallets", limit, len(rights))
 		}
-		for _, p := range points {
-			if err := p.readFacts(ctx, missing, atHead, atConfirmed); err != nil {
-				return nil, err
-			}
+		if err := readRound(ctx, points, missing, atHead, atConfirmed); err != nil {
+			return nil, err
 		}
 	}
 	return nil, fault.New(op, fault.Unsupported, "the gate needs more than %d rounds of reads", maxReadRounds)
 }
 
-// readFacts reads the missing facts of one chain at the head and at the confirmed block, or once
+// readRound reads the missing facts. The chains, and the searches for a wallet's tokens, do not wait for each other.
+func readRound(ctx context.Context, points []readPoint, missing []read, atHead, atConfirmed facts) error {
+	var mu sync.Mutex // guards atHead and atConfirmed
+	note := func(r read, now, then rpc.Result) {
+		mu.Lock()
+		defer mu.Unlock()
+		atHead[r], atConfirmed[r] = now, then
+	}
+
+	reads, ctx := errgroup.WithContext(ctx)
+	for _, p := range points {
+		reads.Go(func() error { return p.readCalls(ctx, missing, note) })
+		reads.Go(func() error { return p.searchTokens(ctx, missing, note) })
+	}
+	return reads.Wait()
+}
+
+// noteFact takes a fact at the head and at the confirmed block.
+type noteFact func(r read, now, then rpc.Result)
+
+// searchTokens finds the missing lists of received tokens on one chain.
+func (p readPoint) searchTokens(ctx context.Context, missing []read, note noteFact) error {
+	searches, ctx := errgroup.WithContext(ctx)
+	searches.SetLimit(maxSearches)
+	for _, r := range missing {
+		if r.chain != p.head.Chain || r.kind != receivedRead {
+			continue
+		}
+		searches.Go(func() error {
+			if err := ctx.Err(); err != nil { // after one failure, the rest must not use up the provider's budget
+				return fault.As("chain/entitlement.searchTokens", fault.Stale, err)
+			}
+			ids, err := p.source.ReceivedTokens(ctx, r.contract, model.Wallet([]byte(r.data)))
+			if err == nil {
+				note(r, tokenListFact(ids), tokenListFact(ids))
+			}
+			return err
+		})
+	}
+	return searches.Wait()
+}
+
+// readCalls makes the missing calls of one chain at the head and at the confirmed block, or once
 // if they are the same block.
-func (p readPoint) readFacts(ctx context.Context, missing []read, atHead, atConfirmed facts) error {
+func (p readPoint) readCalls(ctx context.Context, missing []read, note noteFact) error {
 	var calls []rpc.Call
 	var reads []read // one for each len(blocks) calls
 	blocks := []model.Hash{p.head.Hash, p.confirmed.Hash}
@@ -104,21 +149,14 @@ func (p readPoint) readFacts(ctx context.Context, missing []read, atHead, atConf
 		blocks = blocks[:1]
 	}
 	for _, r := range missing {
-		switch {
-		case r.chain != p.head.Chain:
-		case r.kind == receivedRead:
-			ids, err := p.source.ReceivedTokens(ctx, r.contract, model.Wallet([]byte(r.data)))
-			if err != nil {
-				return err
-			}
-			atHead[r], atConfirmed[r] = tokenListFact(ids), tokenListFact(ids)
-		case r.isCall():
+		if r.chain == p.head.Chain && r.isCall() {
 			reads = append(reads, r)
 			for _, b := range blocks {
 				calls = append(calls, r.call(b))
 			}
 		}
 	}
+
 	for len(reads) > 0 {
 		n, each := min(len(reads), maxReadBatch), len(blocks)
 		results, err := p.source.Read(ctx, calls[:each*n])
@@ -134,7 +172,7 @@ func (p readPoint) readFacts(ctx context.Context, missing []read, atHead, atConf
 			if then.Err != nil && !allowFailures && !p.stateMissing(then.Err) { // without the old state, nothing is confirmed
 				return p.readError(then.Err)
 			}
-			atHead[r], atConfirmed[r] = now, then
+			note(r, now, then)
 		}
 		reads, calls = reads[n:], calls[each*n:]
 	}
