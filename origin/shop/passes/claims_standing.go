@@ -12,7 +12,9 @@ const (
 	sightingTTL = 30 * time.Second
 	// Pages ask for these reads, and payments share their provider. So they are few, and short.
 	maxStandingReads = 4
-	standingTimeout  = time.Second
+	// standingTimeout covers up to six round trips of 300 ms: the payer's poll that is under way, its next one, and
+	// the pass's owner and expiry.
+	standingTimeout = 3 * time.Second
 )
 
 // Standing is what has become of a claimed pass. Its zero value stands for a valid pass that does not expire.
