@@ -37,28 +37,6 @@ type gateInList struct {
 	gateSummary
 }
 
-// offerFacts is where anybody gets a pass.
-type offerFacts struct {
-	Link       *offerLink   `json:"link,omitempty"`
-	Sales      []publicSale `json:"sales,omitempty"`
-	TokenSales []publicSale `json:"token_sales,omitempty"`
-}
-
-// publicSale is the part of a sale that is the same for all wallets.
-type publicSale struct {
-	model.SaleRef
-	PassName string `json:"pass_name,omitempty"`
-	Price    string `json:"price_wei,omitempty"`
-	Lasts    int64  `json:"lasts_seconds,omitempty"` // how long a pass is valid; 0 for ever
-	Supply   uint32 `json:"supply"`
-	Sold     uint32 `json:"sold"`
-	Ended    bool   `json:"ended"`
-	Open     bool   `json:"open"`
-	// PasskeyURL is the origin's page on which a passkey gets a pass of a free sale.
-	PasskeyURL string           `json:"passkey_url,omitempty"`
-	TokenPrice model.TokenPrice `json:"price,omitzero"`
-}
-
 func (s *Server) summaryOf(g model.Gate) gateSummary {
 	needs, pending := s.GateInfo.Needs(g)
 	return gateSummary{Words: s.Words(g), Summary: gateinfo.English.Sentence(needs), Needs: needs, Pending: pending}
@@ -76,40 +54,17 @@ func (s *Server) accessFacts(r *http.Request, v *model.PublicVideo) (gateFacts, 
 		return gateFacts{}, nil, fault.As(op, fault.Internal, err)
 	}
 	out := gateFacts{gateSummary: s.summaryOf(g), Contracts: []string{}}
-	offer, pending := s.offerOf(g, v)
-	if (out.Pending || pending) && wantsNames(r) {
+	offer := s.offerOf(g, v)
+	if (out.Pending || offer.isBeingRead()) && wantsNames(r) {
 		s.awaitNames(r)
 		out.gateSummary = s.summaryOf(g)
-		offer, pending = s.offerOf(g, v)
+		offer = s.offerOf(g, v)
 	}
-	out.Pending = out.Pending || pending
+	out.Pending = out.Pending || offer.isBeingRead()
 	for _, c := range g.Rule.Contracts() {
 		out.Contracts = append(out.Contracts, evm.Checksum(c.Contract))
 	}
 	return out, offer, nil
-}
-
-func (s *Server) offerOf(g model.Gate, v *model.PublicVideo) (out *offerFacts, pending bool) {
-	if v.Offer == nil || g.Public {
-		return nil, false
-	}
-	return s.describeOffer(v)
-}
-
-// describeOffer describes the offer of a video that has one. Pending is true while a sale is being read.
-func (s *Server) describeOffer(v *model.PublicVideo) (out *offerFacts, pending bool) {
-	sales, pending := s.GateInfo.Sales(v.Offer.Sales)
-	out = &offerFacts{Link: linkOf(*v.Offer)}
-	for _, x := range sales {
-		one := publicSale{SaleRef: x.SaleRef, PassName: x.PassName, Price: x.Price, Lasts: x.LastsSeconds,
-			Supply: x.Supply, Sold: x.Sold, Ended: x.Ended, Open: x.Open, PasskeyURL: passkeyURL(v, x), TokenPrice: x.TokenPrice}
-		if x.IsForToken() {
-			out.TokenSales = append(out.TokenSales, one)
-		} else {
-			out.Sales = append(out.Sales, one)
-		}
-	}
-	return out, pending
 }
 
 // wantsNames reports whether a request has ?wait=names. Pages send that after an answer with "pending", when they are

@@ -3,6 +3,7 @@ package server_test
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"strings"
 	"sync"
 	"testing"
@@ -20,6 +21,9 @@ func (c *contracts) Describe(_ context.Context, _ json.RawMessage, _ model.Walle
 	defer c.Unlock()
 	d.Rules = []model.Requirement{{Contract: namedPass, Name: `"><script>Pass`}}
 	for _, s := range sales {
+		if s == unreadableSale {
+			return d, errors.New("the provider does not answer")
+		}
 		d.Sales = append(d.Sales, model.Sale{SaleRef: s, Pass: namedPass, Price: "26", Supply: 5, Sold: 1, Open: true, Balance: "26"})
 	}
 	return d, nil

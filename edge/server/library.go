@@ -3,7 +3,6 @@ package server
 import (
 	"context"
 	"net/http"
-	"slices"
 	"sync"
 	"time"
 
@@ -31,7 +30,9 @@ type heldPassFacts struct {
 	EndsAt   time.Time     `json:"ends_at,omitzero"`
 	Ended    bool          `json:"ended,omitempty"`
 	Link     *offerLink    `json:"link,omitempty"`
+	Partial  bool          `json:"partial,omitempty"` // its sales were not read in time
 	saleOffers
+	planList
 
 	Membership *model.Membership `json:"membership,omitempty"`
 }
@@ -64,7 +65,7 @@ func (s *Server) library(w http.ResponseWriter, r *http.Request) error {
 		Courses []courseFacts   `json:"courses"`
 		Partial bool            `json:"partial,omitempty"`
 		More    bool            `json:"more,omitempty"`
-	}{s.heldPasses(r.Context(), lib.Passes, viewer.Wallet), make([]courseFacts, len(lib.Courses)), lib.Partial, lib.More}
+	}{s.heldPasses(r, lib.Passes, viewer.Wallet), make([]courseFacts, len(lib.Courses)), lib.Partial, lib.More}
 	for i, c := range lib.Courses {
 		out.Courses[i] = courseFacts{Title: c.Title, Series: c.Series, InOrder: c.InOrder}
 		for _, e := range c.Episodes {
@@ -78,9 +79,10 @@ func (s *Server) library(w http.ResponseWriter, r *http.Request) error {
 
 // heldPasses describes passes. Those that have ended get the sales that are read in time. A pass that is bought earlier
 // would begin at once, and waste the days that are left.
-func (s *Server) heldPasses(ctx context.Context, passes []model.HeldPass, w model.Wallet) []heldPassFacts {
-	ctx, cancel := context.WithTimeout(ctx, detailsTimeout)
+func (s *Server) heldPasses(r *http.Request, passes []model.HeldPass, w model.Wallet) []heldPassFacts {
+	ctx, cancel := detailsContext(r)
 	defer cancel()
+
 	out := make([]heldPassFacts, len(passes))
 	var reads sync.WaitGroup
 	offers := 0
@@ -88,30 +90,35 @@ func (s *Server) heldPasses(ctx context.Context, passes []model.HeldPass, w mode
 		out[i] = heldPassFacts{Chain: p.Ref.Chain, Contract: p.Ref.Contract, Name: p.Name, EndsAt: p.EndsAt, Ended: p.Ended, Membership: p.Membership}
 		if !p.EndsAt.IsZero() {
 			out[i].Link = linkOf(p.Offer)
+			out[i].planList, _ = s.plansOf(p.Offer, holdersOf(p.Ref), nil)
 		}
-		if !p.Ended || len(p.Offer.Sales) == 0 || s.Refusals == nil || offers == maxOffers {
+		if !p.Ended || len(p.Offer.Sales) == 0 || offers == maxOffers {
 			continue
 		}
 		offers++
-		reads.Go(func() { out[i].saleOffers = s.salesToMember(ctx, p.ManagedPass, w) })
+		reads.Go(func() { s.addSalesToMember(ctx, &out[i], p.ManagedPass, w) })
 	}
 	reads.Wait()
 	return out
 }
 
-// salesToMember reads the sales of a pass that has ended. The library stands without them.
-func (s *Server) salesToMember(ctx context.Context, p model.ManagedPass, w model.Wallet) saleOffers {
-	details, _ := s.Refusals.Describe(ctx, nil, w, nil, p.Offer.Sales)
-	var paid model.ClaimsPaid
-	if s.Claims != nil && p.SoldWith != "" && slices.ContainsFunc(details.Sales, model.Sale.IsForToken) {
-		all, _ := s.Claims.ClaimsPaid(ctx, p.SoldWith) // without an answer, nobody pays
-		paid.Currencies = all.Currencies               // free passes are claimed on a video's page
-	}
-	out := newSaleOffers(details.Sales, w, paid)
+// holdersOf returns a gate through which only the sales of one pass help.
+func holdersOf(pass model.TokenRef) model.Gate {
+	return model.Gate{Rule: model.Rule{ERC721: &model.ERC721Rule{Chain: pass.Chain, Contract: pass.Contract, Min: 1}}}
+}
+
+// addSalesToMember reads the sales of a pass that has ended. The library stands without them.
+func (s *Server) addSalesToMember(ctx context.Context, out *heldPassFacts, p model.ManagedPass, w model.Wallet) {
+	awaitPaid := s.whoPays(ctx, p.SoldWith, p.Offer)
+	details, isPartial := s.readForWallet(ctx, walletQuestion{wallet: w, offer: p.Offer, gate: holdersOf(p.Ref)})
+	paid := model.ClaimsPaid{Currencies: awaitPaid().Currencies} // free passes are claimed on a video's page
+
+	out.Partial = isPartial
+	out.planList, _ = s.plansOf(p.Offer, holdersOf(p.Ref), details.Sales)
+	out.saleOffers = newSaleOffers(details.Sales, w, paid)
 	for _, sale := range out.TokenSales {
 		if sale.Claim != nil {
 			sale.Claim.Video = p.SoldWith
 		}
 	}
-	return out
 }

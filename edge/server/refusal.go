@@ -1,20 +1,16 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"net/http"
 	"net/url"
-	"sync"
-	"time"
 
 	"github.com/streamgate/streamgate/edge/reply"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )
-
-// detailsTimeout bounds how long a refusal waits for its details. The refusal itself is known by then.
-const detailsTimeout = 600 * time.Millisecond
 
 // Refusals tells what a refused wallet holds, and what is on sale. It must return when ctx ends.
 type Refusals interface {
@@ -31,7 +27,9 @@ type refusal struct {
 	Rules   []model.Requirement `json:"rules,omitempty"`
 	Omitted int                 `json:"rules_omitted,omitempty"`
 	Link    *offerLink          `json:"link,omitempty"`
+	Partial bool                `json:"partial,omitempty"` // rules or sales were not read in time
 	saleOffers
+	planList
 }
 
 // offerLink is the creator's page, with the host that it leads to.
@@ -63,29 +61,28 @@ func (s *Server) deny(w http.ResponseWriter, r *http.Request, d *Denied) {
 }
 
 func (s *Server) addDetails(r *http.Request, d *Denied, out *refusal) {
-	ctx, cancel := context.WithTimeout(r.Context(), detailsTimeout)
+	ctx, cancel := detailsContext(r)
 	defer cancel()
 	video := model.VideoID(r.PathValue("video"))
 	v, err := s.publicVideo(ctx, video)
 	if err != nil {
 		return
 	}
-	var sales []model.SaleRef
-	if v.Offer != nil {
-		sales, out.Link = v.Offer.Sales, linkOf(*v.Offer)
+	gate, err := s.Gate(v.Gate)
+	if err != nil {
+		return
 	}
-	var paid model.ClaimsPaid
-	var wg sync.WaitGroup
-	if s.Claims != nil && len(sales) > 0 {
-		wg.Go(func() { paid, _ = s.Claims.ClaimsPaid(ctx, video) }) // without an answer, nobody pays
-	}
-	var details model.RefusalDetails
-	if s.Refusals != nil {
-		details, _ = s.Refusals.Describe(ctx, v.Gate, d.Receipt.Wallet, d.Verdict.Blocks, sales) // the refusal stands without them
-	}
-	wg.Wait()
+
+	offer := *cmp.Or(v.Offer, &model.Offer{})
+	awaitPaid := s.whoPays(ctx, video, offer)
+	question := walletQuestion{wallet: d.Receipt.Wallet, offer: offer, gate: gate, rules: v.Gate, blocks: d.Verdict.Blocks}
+	details, isPartial := s.readForWallet(ctx, question)
+
 	out.Rules, out.Omitted = details.Rules, details.Omitted
-	out.saleOffers = newSaleOffers(details.Sales, d.Receipt.Wallet, paid)
+	out.Partial = isPartial
+	out.Link = linkOf(offer)
+	out.saleOffers = newSaleOffers(details.Sales, d.Receipt.Wallet, awaitPaid())
+	out.planList, _ = s.plansOf(offer, gate, details.Sales)
 }
 
 func linkOf(o model.Offer) *offerLink {

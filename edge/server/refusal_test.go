@@ -13,31 +13,41 @@ import (
 )
 
 var (
-	freePasses = model.SaleRef{Chain: 5, Contract: model.Address{7}}
-	dearPasses = model.SaleRef{Chain: 5, Contract: model.Address{8}}
+	freePasses = model.SaleRef{Chain: 1, Contract: model.Address{7}}
+	dearPasses = model.SaleRef{Chain: 1, Contract: model.Address{8}}
 )
 
 // Describe says that the viewer has no pass, and that both sales are open.
-func (f *fakes) Describe(_ context.Context, _ json.RawMessage, w model.Wallet, at []model.BlockRef, sales []model.SaleRef) (out model.RefusalDetails, err error) {
-	if w != viewer || len(at) != 1 {
+func (f *fakes) Describe(_ context.Context, gate json.RawMessage, w model.Wallet, at []model.BlockRef, sales []model.SaleRef) (out model.RefusalDetails, err error) {
+	if w != viewer || (gate != nil && len(at) != 1) {
 		return out, fault.New("test", fault.Invalid, "asked about %v at %v", w, at)
 	}
 	out.Rules = []model.Requirement{{Rule: "erc721", Name: "Workshop Pass", Held: "0", Needed: "1"}}
+	if len(sales) > model.MaxOfferSales {
+		return out, fault.New("test", fault.TooLarge, "%d sales", len(sales))
+	}
+
 	for _, s := range sales {
+		if s == unreadableSale {
+			continue
+		}
 		if s.Contract[0] == tokenSale(0).Contract[0] {
 			out.Sales = append(out.Sales, tokenSale(int(s.Contract[1])))
 			continue
 		}
-		price := map[model.SaleRef]string{freePasses: "0", dearPasses: "26"}[s]
-		out.Sales = append(out.Sales, model.Sale{SaleRef: s, Price: price, Supply: 2, Open: true})
+		price := "26"
+		if s == freePasses {
+			price = "0"
+		}
+		out.Sales = append(out.Sales, model.Sale{SaleRef: s, Pass: namedPass, Price: price, Supply: 2, Open: true})
 	}
 	return out, nil
 }
 
-// ClaimsPaid says that the origin pays on chain 5.
+// ClaimsPaid says that the origin pays on chain 1.
 func (f *fakes) ClaimsPaid(context.Context, model.VideoID) (model.ClaimsPaid, error) {
-	return model.ClaimsPaid{Chains: []model.ChainID{5},
-		Currencies: []model.SponsoredCurrency{{Chain: 5, Token: dollar.Token, MinPrice: "26"}}}, nil
+	return model.ClaimsPaid{Chains: []model.ChainID{1},
+		Currencies: []model.SponsoredCurrency{{Chain: 1, Token: dollar.Token, MinPrice: "26"}}}, nil
 }
 
 // Claim accepts the claim that TestClaimIsForTheWalletThatIsSignedIn sends.
@@ -63,6 +73,7 @@ func refusedAt(block uint64) *server.Denied {
 func TestRefusalSaysWhatTheWalletHas(t *testing.T) {
 	h := start(t)
 	h.changeVideo(func(v *model.PublicVideo) {
+		v.Gate = gateFor(namedPass)
 		v.Offer = &model.Offer{URL: "https://yard.example/courses", Words: "Courses", Sales: []model.SaleRef{freePasses, dearPasses}}
 	})
 	h.denied.Store(refusedAt(9))
@@ -90,7 +101,7 @@ func TestRefusalSaysWhatTheWalletHas(t *testing.T) {
 	if out.Detail != "holds none" || out.Wallet != viewer || out.Chain != 5 || out.Block != 9 || len(out.Rules) != 1 || out.Rules[0].Name != "Workshop Pass" || out.Link.Host != "yard.example" || out.Link.Words != "Courses" {
 		t.Errorf("%s", got.body)
 	}
-	if len(out.Sales) != 2 || out.Sales[0].Claim == nil || out.Sales[1].Claim != nil || out.Sales[1].Transaction.Value != "0x1a" || out.Sales[1].Transaction.ChainID != "0x5" {
+	if len(out.Sales) != 2 || out.Sales[0].Claim == nil || out.Sales[1].Claim != nil || out.Sales[1].Transaction.Value != "0x1a" || out.Sales[1].Transaction.ChainID != "0x1" {
 		t.Fatalf("sales: %s", got.body)
 	}
 	if c := out.Sales[0].Claim.TypedData; c.PrimaryType != "ClaimPass" || !strings.EqualFold(c.Message.Wallet, viewer.String()) || c.Message.Number != "0" {
@@ -124,14 +135,14 @@ func TestWaitingRequestOpensASessionWhenThePassArrives(t *testing.T) {
 func TestClaimIsForTheWalletThatIsSignedIn(t *testing.T) {
 	h := start(t)
 	c := h.client("h2")
-	const path, claim = "/v1/videos/v1/claims", `{"chain":5,"contract":"0x0700000000000000000000000000000000000000","deadline":"2030-01-01T00:00:00Z","signature":"0x1234"}`
+	const path, claim = "/v1/videos/v1/claims", `{"chain":1,"contract":"0x0700000000000000000000000000000000000000","deadline":"2030-01-01T00:00:00Z","signature":"0x1234"}`
 	if got := h.do(c, "POST", path, claim); got.status != 401 {
 		t.Errorf("without a login: status %d", got.status)
 	}
 	if got := h.do(c, "POST", path, claim, "Authorization", "Bearer "+h.token()); got.status != 202 || !strings.Contains(got.body, `"id":"c1"`) {
 		t.Errorf("status %d: %s", got.status, got.body)
 	}
-	for _, bad := range []string{`{`, `{"chain":5}`, strings.Replace(claim, "0x1234", "zz", 1)} {
+	for _, bad := range []string{`{`, `{"chain":1}`, strings.Replace(claim, "0x1234", "zz", 1)} {
 		if got := h.do(c, "POST", path, bad, "Authorization", "Bearer "+h.token()); got.status != 400 {
 			t.Errorf("%s: status %d", bad, got.status)
 		}

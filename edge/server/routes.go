@@ -47,6 +47,7 @@ func (s *Server) api() []route {
 		{"POST /v1/auth/codes/use", s.limited(overload.LoginRequest, s.signin.UseCode)},
 		{"POST /v1/auth/logout", s.limited(overload.ClosingRequest, s.signin.SignOut)},
 		{"POST /v1/videos/{video}/sessions", s.openOrWait},
+		{"GET /v1/videos/{video}/sales/{sale}", s.limited(overload.SessionRequest, s.saleForWallet)},
 		{"POST /v1/videos/{video}/claims", s.limited(overload.LoginRequest, s.inItsBrowser(s.claim))},
 		{"GET /v1/videos/{video}/claims/{claim}", s.limited(overload.LoginRequest, s.claimStatus)},
 		{"GET /v1/auth/login", s.hasLogin},

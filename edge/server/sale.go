@@ -57,12 +57,19 @@ type saleOffers struct {
 func newSaleOffers(all []model.Sale, w model.Wallet, paid model.ClaimsPaid) (out saleOffers) {
 	for _, s := range all {
 		if s.IsForToken() {
-			out.TokenSales = append(out.TokenSales, newTokenOffer(s, w, paid, time.Now()))
+			out.TokenSales = append(out.TokenSales, offerTo(w, s, paid))
 		} else {
-			out.Sales = append(out.Sales, newSaleOffer(s, w, slices.Contains(paid.Chains, s.Chain), time.Now()))
+			out.Sales = append(out.Sales, offerTo(w, s, paid))
 		}
 	}
 	return out
+}
+
+func offerTo(w model.Wallet, s model.Sale, paid model.ClaimsPaid) saleOffer {
+	if s.IsForToken() {
+		return newTokenOffer(s, w, paid, time.Now())
+	}
+	return newSaleOffer(s, w, slices.Contains(paid.Chains, s.Chain), time.Now())
 }
 
 // walletTransaction has the fields that eth_sendTransaction wants.

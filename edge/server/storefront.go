@@ -56,7 +56,9 @@ func (s *Server) offers(w http.ResponseWriter, r *http.Request) error {
 	}
 	out, pending := s.describePromotions(all)
 	if pending { // a price is the point of this answer, and no picture waits for it
-		s.awaitNames(r)
+		ctx, cancel := detailsContext(r)
+		defer cancel()
+		s.awaitNames(r.WithContext(ctx))
 		out, _ = s.describePromotions(all)
 	}
 	if page != (model.PromotedOn{}) && len(out) > 0 { // the home page knows what its viewer may watch
@@ -87,10 +89,14 @@ func (s *Server) promotedOn(r *http.Request) (page model.PromotedOn, err error) 
 func (s *Server) describePromotions(all []model.Promotion) (out []promotionFacts, pending bool) {
 	out = make([]promotionFacts, len(all))
 	for i, p := range all {
-		offer, isBeingRead := s.describeOffer(&model.PublicVideo{ID: p.Video, Offer: &p.Offer})
+		var gate model.Gate
+		if len(p.Gate) > 0 {
+			gate, _ = s.Gate(p.Gate) // no sale helps through one that cannot be read
+		}
+		offer := s.describeOffer(gate, &model.PublicVideo{ID: p.Video, Offer: &p.Offer})
 		out[i] = promotionFacts{Video: p.Video, Title: p.Title, Series: p.Series, Count: p.Count, Trailer: p.Trailer,
 			Gate: s.gateOf(p.Gate), offerFacts: *offer}
-		pending = pending || isBeingRead || (out[i].Gate != nil && out[i].Gate.Pending)
+		pending = pending || offer.isBeingRead() || (out[i].Gate != nil && out[i].Gate.Pending)
 	}
 	return out, pending
 }

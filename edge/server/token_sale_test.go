@@ -29,7 +29,7 @@ var tokenSales = []struct {
 
 // tokenSale returns entry i of tokenSales.
 func tokenSale(i int) model.Sale {
-	return model.Sale{SaleRef: model.SaleRef{Chain: 5, Contract: model.Address{0x70, byte(i)}}, Supply: 9, Taken: 2, Open: true,
+	return model.Sale{SaleRef: model.SaleRef{Chain: 1, Contract: model.Address{0x70, byte(i)}}, Pass: namedPass, Supply: 9, Taken: 2, Open: true,
 		TokenPrice: model.TokenPrice{Amount: "26", Currency: tokenSales[i].currency}, TokenState: tokenSales[i].state}
 }
 
@@ -37,6 +37,7 @@ func TestRefusalSaysHowAWalletPaysAToken(t *testing.T) {
 	type call struct{ To, Data, Value string }
 	h := start(t)
 	h.denied.Store(refusedAt(9))
+	h.changeVideo(func(v *model.PublicVideo) { v.Gate = gateFor(namedPass) })
 	for i, c := range tokenSales {
 		sale := tokenSale(i)
 		h.changeVideo(func(v *model.PublicVideo) { v.Offer = &model.Offer{Sales: []model.SaleRef{sale.SaleRef}} })

@@ -15,7 +15,7 @@ type ManagedPasses struct {
 type ManagedPass struct {
 	Ref  TokenRef `json:"ref"`
 	Name string   `json:"name"`
-	// Offer joins the offers of its videos.
+	// Offer has the plans of its videos that sell it.
 	Offer Offer `json:"offer,omitzero"`
 	// SoldWith is the oldest video that offers sales. Sponsored purchases need one. It may be unlisted.
 	SoldWith VideoID `json:"sold_with,omitempty"`

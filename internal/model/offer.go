@@ -1,45 +1,57 @@
 package model
 
 import (
-	"slices"
 	"time"
 )
 
-// Offer tells viewers whom a gate refuses where they get a pass. The creator sets it.
+// Offer tells viewers whom a gate refuses where they get a pass. A creator stores a link and sales. What viewers get is
+// derived from the gate (internal/model/plans), and has those fields only for older readers.
 type Offer struct {
-	URL   string    `json:"url,omitempty"`   // a page of the creator's choice, over https
-	Words string    `json:"words,omitempty"` // what is there, in the creator's words
-	Sales []SaleRef `json:"sales,omitempty"` // contracts that sell passes on the refusal itself
+	URL   string      `json:"url,omitempty"`   // a page of the creator's choice, over https
+	Words string      `json:"words,omitempty"` // what is there, in the creator's words
+	Sales []SaleRef   `json:"sales,omitempty"` // contracts that sell passes on the refusal itself
+	Plans []OfferPlan `json:"plans,omitempty"` // never stored
 }
 
-// MaxOfferSales is how many sales an offer has. Each is read when a viewer is refused.
+// MaxOfferSales limits Offer.Sales, and the sales that a watcher reads for one request.
 const MaxOfferSales = 4
 
 // IsZero reports whether nothing is offered.
 func (o Offer) IsZero() bool { return o.URL == "" && len(o.Sales) == 0 }
 
-// Or fills in what an offer lacks from another: the link with its words, and the sales.
-func (o Offer) Or(other Offer) Offer {
-	if o.URL == "" {
-		o.URL, o.Words = other.URL, other.Words
-	}
-	if len(o.Sales) == 0 {
-		o.Sales = other.Sales
-	}
-	return o
+// PlanKind is how a plan is paid.
+type PlanKind string
+
+// The kinds of plans.
+const (
+	CardPlan  PlanKind = "card"
+	CoinPlan  PlanKind = "coin"
+	TokenPlan PlanKind = "token"
+	LinkPlan  PlanKind = "link"
+	// UnreadPlan is a sale on the chain. It becomes a CoinPlan or a TokenPlan before a viewer gets it.
+	UnreadPlan PlanKind = "unread"
+)
+
+// OfferPlan is one way to get a pass.
+type OfferPlan struct {
+	Kind     PlanKind `json:"kind"`
+	Chain    ChainID  `json:"chain,omitempty"`
+	Pass     Address  `json:"pass,omitzero"` // zero if it is unknown, as for the link of a video or a series
+	PassName string   `json:"pass_name,omitempty"`
+	Sale     string   `json:"sale,omitempty"`  // the id of a price by card, or a contract
+	Price    string   `json:"price,omitempty"` // with its currency
+	Every    string   `json:"every,omitempty"` // month or year for a membership
+	Lasts    int64    `json:"lasts_seconds,omitempty"`
+	URL      string   `json:"url,omitempty"`
+	Words    string   `json:"words,omitempty"` // the creator's
+	// VideoCount is how many published or announced videos it opens by itself; 0 if that is unknown.
+	VideoCount int `json:"video_count,omitempty"`
+	// Sufficient is true if it is known to open the video by itself.
+	Sufficient bool `json:"sufficient"`
 }
 
-// Add takes the link of another offer if this one has none, and as many of its sales as fit.
-func (o *Offer) Add(other Offer) {
-	if o.URL == "" {
-		o.URL, o.Words = other.URL, other.Words
-	}
-	for _, sale := range other.Sales {
-		if len(o.Sales) < MaxOfferSales && !slices.Contains(o.Sales, sale) {
-			o.Sales = append(o.Sales, sale)
-		}
-	}
-}
+// PassRef returns the plan's pass with its chain.
+func (p OfferPlan) PassRef() TokenRef { return TokenRef{Chain: p.Chain, Contract: p.Pass} }
 
 // SaleRef names a contract that sells passes (PassSale or TokenSale in contracts/src).
 type SaleRef struct {

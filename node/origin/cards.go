@@ -6,9 +6,12 @@ import (
 	"crypto/sha256"
 	"strings"
 
+	"go.uber.org/zap"
+
 	"github.com/streamgate/streamgate/chain/chains"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/media/crypt"
 	"github.com/streamgate/streamgate/origin/shop/cards"
 	"github.com/streamgate/streamgate/origin/shop/mail"
@@ -47,6 +50,11 @@ func (r *role) buildCards(outbox *mail.Outbox) (err error) {
 	if r.cards, err = cards.Open(cfg); err != nil {
 		return err
 	}
+	r.catalog.SellWith(catalog.Seller{Prices: r.cards, Sale: r.passes.Sales.Find, IsManaged: r.passes.Collections.Made})
+	if err := r.catalog.NoteAddress(cfg.PublicURL); err != nil { // a full disk must not keep the origin from serving
+		r.Log.Warn("edges may link an earlier address for five minutes", zap.Error(err))
+	}
+
 	cards.RegisterMetrics(r.Metrics, r.cards)
 	r.parts.AddService("sales by card", r.cards.Run)
 	return nil

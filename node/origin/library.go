@@ -9,6 +9,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/plans"
 	"github.com/streamgate/streamgate/origin/api/shop"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/shop/passes"
@@ -16,15 +17,19 @@ import (
 
 // eachForHolders reports the published and announced videos with their gates, newest first, except those of test keys.
 // A free episode has the gate of its series here, so that it keeps its place in the holder's course. Each has
-// the offer that its viewers get, which is never nil.
+// the offer that its viewers get, which is never nil, and empty for a free episode.
 func (r *role) eachForHolders(ctx context.Context, fn func(catalog.Gated, model.Gate)) {
 	gates := map[string]*model.Gate{} // nil for one that does not parse
 	ofSeries := map[model.SeriesID]json.RawMessage{}
+	offerOf, nothing := r.catalog.Offerer(), &model.Offer{}
 	for _, v := range r.catalog.Gated() {
 		if !v.Visible || v.Test {
 			continue
 		}
+
+		v.Offer = cmp.Or(offerOf(v), nothing)
 		if v.Free {
+			v.Offer = nothing
 			if _, known := ofSeries[v.Series]; !known {
 				ofSeries[v.Series], _ = r.series.Gate(ctx, v.Series) // the course works without the episode
 			}
@@ -38,7 +43,6 @@ func (r *role) eachForHolders(ctx context.Context, fn func(catalog.Gated, model.
 			gates[string(v.Gate)] = g
 		}
 		if g != nil {
-			v.Offer = cmp.Or(r.catalog.OfferOfGated(v), &model.Offer{})
 			fn(v, *g)
 		}
 	}
@@ -61,19 +65,40 @@ func (p pages) ManagedPasses(ctx context.Context) (out model.ManagedPasses, _ er
 		return out, nil
 	}
 	out.PasskeyDomain, _ = p.Conf.PasskeyDomain()
+
+	offers := make([]passOffer, len(out.Passes))
 	p.eachForHolders(ctx, func(v catalog.Gated, g model.Gate) {
 		for _, ref := range g.Rule.Contracts() {
 			if i, isManaged := places[ref]; isManaged {
 				pass := &out.Passes[i]
 				pass.Indirect = pass.Indirect || g.AdmitsNonHolders(ref)
-				pass.Offer.Add(*v.Offer)
-				if len(v.Offer.Sales) > 0 {
-					pass.SoldWith = v.ID
-				}
+				offers[i].add(ref, v)
+				pass.Offer, pass.SoldWith = offers[i].Offer, offers[i].soldWith
 			}
 		}
 	})
 	return out, nil
+}
+
+// passOffer collects from the videos of a pass the plans that sell it.
+type passOffer struct {
+	model.Offer
+	soldWith model.VideoID         // the last video that offers one of its sales on the chain
+	hasSales map[*model.Offer]bool // has each offer that was added; most videos share theirs
+}
+
+func (o *passOffer) add(pass model.TokenRef, v catalog.Gated) {
+	if o.hasSales == nil {
+		o.hasSales = map[*model.Offer]bool{}
+	}
+	if _, isAdded := o.hasSales[v.Offer]; !isAdded {
+		own := plans.OfPass(pass, v.Offer.Plans)
+		o.hasSales[v.Offer] = len(own.Sales) > 0
+		o.Offer = plans.OfPass(pass, append(o.Plans, own.Plans...))
+	}
+	if o.hasSales[v.Offer] {
+		o.soldWith = v.ID
+	}
 }
 
 // PassVideos returns the videos whose gates name a managed pass.
@@ -101,15 +126,19 @@ func (c cluster) Course(ctx context.Context, pass model.TokenRef, ended bool) (o
 		return out, nil
 	}
 	out.HomeURL = c.HomeURL()
+
 	var opened []catalog.Gated
+	var offer passOffer
 	c.eachForHolders(ctx, func(v catalog.Gated, g model.Gate) {
 		if g.Rule.IsMetBy(pass, false) {
-			out.Offer.Add(*v.Offer)
+			offer.add(model.TokenRef{Chain: pass.Chain, Contract: pass.Contract}, v)
 		}
 		if g.Rule.IsMetBy(pass, ended) {
 			opened = append(opened, v)
 		}
 	})
+	out.Offer = offer.Offer
+
 	placed, err := c.catalog.InCourseOrder(ctx, opened)
 	for _, v := range placed {
 		out.Videos = append(out.Videos, shop.CourseVideo{ID: v.ID, Title: v.Title, URL: edge + "/watch/" + string(v.ID), Course: v.Course.Title})

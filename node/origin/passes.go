@@ -1,6 +1,7 @@
 package origin
 
 import (
+	"cmp"
 	"context"
 	"crypto/hkdf"
 	"crypto/sha256"
@@ -60,6 +61,7 @@ func (r *role) monitorPayments() {
 func (c cluster) PassVideos(ref model.TokenRef) (out []shop.PassVideo) {
 	type use struct{ names, checksExpiry bool }
 	uses, page := map[string]use{}, c.watchURL("")
+	offerOf := c.catalog.Offerer()
 	for _, v := range c.catalog.Gated() {
 		u, known := uses[string(v.Gate)]
 		if !known {
@@ -71,13 +73,8 @@ func (c cluster) PassVideos(ref model.TokenRef) (out []shop.PassVideo) {
 		if !u.names || v.Test {
 			continue
 		}
-		one := shop.PassVideo{ID: v.ID, Title: v.Title, ChecksExpiry: u.checksExpiry, Listed: v.Listed}
-		if v.Offer != nil {
-			one.Offer = *v.Offer
-		}
-		if offered := c.catalog.OfferOfGated(v); offered != nil {
-			one.Offer.Sales, one.OfferedURL = offered.Sales, offered.URL
-		}
+		one := shop.PassVideo{ID: v.ID, Title: v.Title, Gate: v.Gate, ChecksExpiry: u.checksExpiry, Listed: v.Listed}
+		one.Stored, one.Offered = *cmp.Or(v.Offer, &model.Offer{}), *cmp.Or(offerOf(v), &model.Offer{})
 		if v.Visible && page != "" {
 			one.WatchURL = page + string(v.ID)
 		}
@@ -123,3 +120,6 @@ func (c cluster) PasskeyDomain() (domain string, watch bool) {
 	domain, _ = c.Conf.PasskeyDomain()
 	return domain, conf.UnderDomain(c.watchURL(""), domain)
 }
+
+// WatchURL returns the address of a video's page.
+func (c cluster) WatchURL(id model.VideoID) string { return c.watchURL(id) }

@@ -15,6 +15,7 @@ import (
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/node/demo/fakestripe"
 	"github.com/streamgate/streamgate/origin/api/shop"
+	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/media/crypt"
 	"github.com/streamgate/streamgate/origin/shop/cards"
 	"github.com/streamgate/streamgate/origin/shop/passes"
@@ -46,6 +47,7 @@ func (w *origin) cards(db *kv.DB, collections *passes.Service) *cards.Service {
 		PublicURL: "https://localhost", PollInterval: time.Hour, IsTestChain: func(id model.ChainID) bool { return id == 31337 },
 		Tell: w.events.Append, Log: zap.NewNop()})
 	must(w.t, err)
+	w.catalog.SellWith(catalog.Seller{Prices: s, Sale: collections.Sales.Find, IsManaged: collections.Collections.Made})
 	return s
 }
 
@@ -144,15 +146,11 @@ func TestAMembershipNeedsRulesThatCheckExpiry(t *testing.T) {
 func TestTheOfferLeadsToTheLowestPriceThatIsOnSale(t *testing.T) {
 	w := open(t, cluster{})
 	w.connect(liveKey)
-	w.want(200, nil, "PATCH", crewPath+"/offer", `{"url":"https://shop.example"}`)
-	var yearly, monthly, again struct {
-		ID       string
-		Replaced string `json:"replaced_url"`
-	}
+	var yearly, monthly, again struct{ ID string }
 	w.want(200, &yearly, "POST", crewPath+"/card_sales", `{"price":"90 EUR","every":"year"}`)
 	w.want(200, &monthly, "POST", crewPath+"/card_sales", `{"price":"9.5 eur","every":"month"}`)
 	w.want(200, &again, "POST", crewPath+"/card_sales", `{"price":"€9,50","every":"month"}`)
-	if yearly.Replaced != "https://shop.example" || again != monthly || monthly.Replaced != "" {
+	if again != monthly {
 		t.Errorf("%+v, %+v, %+v", yearly, monthly, again)
 	}
 	w.wantProblem(200, "Join for 9.50 EUR a month", "GET", crewPath+"/offer", "")

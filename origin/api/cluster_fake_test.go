@@ -213,6 +213,8 @@ func (c cluster) PassVideos(model.TokenRef) []shop.PassVideo { return c.passVide
 
 func (cluster) Track(context.Context, model.TokenRef) error { return nil }
 
+func (cluster) WatchURL(id model.VideoID) string { return "https://edge.example/watch/" + string(id) }
+
 func (cluster) Course(context.Context, model.TokenRef, bool) (shop.Course, error) {
 	return shop.Course{}, nil
 }

@@ -41,10 +41,17 @@ func (s *Server) putGate(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+
+	before, err := s.Videos.Get(r.Context(), id)
+	if err != nil {
+		return err
+	}
 	v, err := s.Videos.SetGate(r.Context(), id, gate)
 	if err != nil {
 		return err
 	}
+
+	warnings = append(warnings, s.shop.GateWarnings(r.Context(), before, v.Gate)...)
 	warnings = append(warnings, s.replacementWarnings(r.Context(), v)...)
 	if len(warnings) == 0 {
 		return rest.Send(w, http.StatusOK, v.Gate)

@@ -94,7 +94,7 @@ func open(t *testing.T, cl cluster) *origin {
 	t.Cleanup(func() { _ = db.Close() })
 	w := &origin{t: t, reg: prometheus.NewRegistry()}
 	w.db = db
-	w.catalog, err = catalog.Open(catalog.Config{}, db)
+	w.catalog, err = catalog.Open(catalog.Config{ParseGate: parseGate}, db)
 	must(t, err)
 	reg := w.reg
 	w.store, err = store.New(store.Config{}, &storetest.Memory{}, store.NewMetrics(reg))
@@ -227,7 +227,7 @@ func readGate(raw json.RawMessage) (json.RawMessage, error) {
 }
 
 func checkGate(raw json.RawMessage) error {
-	if !bytes.Equal(bytes.TrimSpace(raw), []byte(`{"public":true}`)) {
+	if text := string(bytes.TrimSpace(raw)); text != `{"public":true}` && text != onlyAda {
 		return fault.At("test", fault.Invalid, "/any/0", "not a gate")
 	}
 	return nil

@@ -166,6 +166,8 @@ func (s *Server) patchSeries(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+
+	episode := model.Video{Series: one.ID, Gate: one.Gate}
 	edit, warnings, err := s.readSeriesEdit(w, r)
 	if err == nil {
 		one, err = s.Series.Change(r.Context(), one.ID, edit)
@@ -173,6 +175,8 @@ func (s *Server) patchSeries(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+
+	warnings = append(warnings, s.shop.GateWarnings(r.Context(), episode, one.Gate)...)
 	return s.sendSeries(w, http.StatusOK, one, warnings)
 }
 

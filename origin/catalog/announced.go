@@ -63,11 +63,17 @@ func (c *Catalog) ShowSchedule(id model.VideoID) (model.Video, bool) {
 	return model.Video{ID: id, Show: e.Show, PublishAt: e.PublishAt}, true
 }
 
-// Offer returns where viewers get a pass for a published or announced video: nil for nowhere, NotFound for any other.
-func (c *Catalog) Offer(ctx context.Context, id model.VideoID) (*model.Offer, error) {
+// Shown returns the facts of a published or announced video; NotFound for any other.
+func (c *Catalog) Shown(ctx context.Context, id model.VideoID) (model.PublicVideo, error) {
 	v, err := c.Facts(ctx, id)
 	if err != nil && fault.KindOf(err) == fault.NotFound {
-		v, err = c.Announcement(ctx, id)
+		return c.Announcement(ctx, id)
 	}
+	return v, err
+}
+
+// Offer returns where viewers get a pass for a published or announced video: nil for nowhere, NotFound for any other.
+func (c *Catalog) Offer(ctx context.Context, id model.VideoID) (*model.Offer, error) {
+	v, err := c.Shown(ctx, id)
 	return v.Offer, err
 }

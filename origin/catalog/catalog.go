@@ -40,6 +40,8 @@ type Catalog struct {
 	viewers   *kv.Bucket // video/wallet -> nothing, see viewers.go
 	front     storefront
 	offers    sharedOffers
+	seller    atomic.Pointer[Seller] // nil without managed passes
+	uses      uses
 	index     *index
 	feed      *Feed
 	lineNo    atomic.Uint64
@@ -238,6 +240,9 @@ func (c *Catalog) replace(ctx context.Context, op string, id model.VideoID,
 		if err := c.putEvents(t, old, v); err != nil {
 			return nil, err
 		}
+		if err := c.noteLoss(t, old, v); err != nil {
+			return nil, err
+		}
 		return feedEntry(old, v), c.putRow(t, r, v)
 	}, func() { c.index.put(orderKey(v), indexedOf(v)) })
 	return v, fault.Wrap(op, err)
@@ -276,7 +281,7 @@ func (c *Catalog) Delete(ctx context.Context, id model.VideoID, epoch uint64) er
 		if err := c.putDeleted(t, r.Video); err != nil {
 			return nil, err
 		}
-		return feedEntry(r.Video, gone), nil
+		return feedEntry(r.Video, gone), c.noteLoss(t, r.Video, model.Video{})
 	}, func() { c.index.remove(id) })
 	return fault.Wrap(op, err)
 }

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
@@ -16,6 +17,8 @@ import (
 // built when the catalog is opened (index_load.go), and follows each write.
 type index struct {
 	loading
+	stockChanges atomic.Uint64 // counts the writes that change what passes open
+
 	mu     sync.RWMutex // guards the rest
 	byID   map[model.VideoID]*entry
 	newest []*entry           // by key
@@ -95,6 +98,10 @@ func (x *index) put(key []byte, v indexed) {
 		x.leave(e)
 	}
 	defer x.enter(e)
+
+	if !e.sellsAs(v) {
+		x.stockChanges.Add(1)
+	}
 	if e.text != 0 && e.Title == v.Title && e.Description == v.Description {
 		v.Title, v.Description = e.Title, e.Description // one copy of each text
 		e.indexed = v
@@ -146,6 +153,7 @@ func (x *index) remove(id model.VideoID) {
 	x.forget(e)
 	x.leave(e)
 	delete(x.byID, id)
+	x.stockChanges.Add(1)
 	if at, ok := x.find(e.key); ok {
 		x.newest = slices.Delete(x.newest, at, at+1)
 	}

@@ -1,7 +1,7 @@
 package catalog
 
 import (
-	"cmp"
+	"bytes"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -42,6 +42,10 @@ type sharedOffers struct {
 func (s *sharedOffers) load() error {
 	s.byOwner = map[OfferOwner]model.Offer{}
 	return s.bucket.Scan(nil, nil, func(key, raw []byte) (bool, error) {
+		if bytes.HasPrefix(key, []byte(lossRows)) || string(key) == addressRow {
+			return true, nil
+		}
+
 		var o model.Offer
 		err := json.Unmarshal(raw, &o)
 		s.byOwner[OfferOwner(key)] = o
@@ -72,16 +76,15 @@ func (c *Catalog) EditOffer(ctx context.Context, of OfferOwner, edit func(*model
 		before := c.SharedOffer(of)
 		o = model.Offer{URL: before.URL, Words: before.Words, Sales: slices.Clone(before.Sales)}
 		edit(&o)
-		everyVideo := &change{Video: model.AllVideos, What: "sites"} // the entry on which edges of all releases drop them
 		switch {
 		case reflect.DeepEqual(before, o):
 			return nil, nil
 		case o.IsZero():
-			return everyVideo, t.Delete(c.offers.bucket, []byte(of))
+			return everyVideo(), t.Delete(c.offers.bucket, []byte(of))
 		case before.IsZero() && c.offers.count() >= maxSharedOffers:
 			return nil, fault.New(op, fault.TooMany, "%d series and passes have an offer, which is the limit", maxSharedOffers)
 		}
-		return everyVideo, rewrite(t, c.offers.bucket, string(of), o)
+		return everyVideo(), rewrite(t, c.offers.bucket, string(of), o)
 	}, func() {
 		c.offers.mu.Lock()
 		defer c.offers.mu.Unlock()
@@ -93,38 +96,36 @@ func (c *Catalog) EditOffer(ctx context.Context, of OfferOwner, edit func(*model
 	return o, fault.Wrap(op, err)
 }
 
-// OfferOf returns the offer that a video's viewers get, and whose claims the origin pays for; nil for none.
-func (c *Catalog) OfferOf(v model.Video) *model.Offer {
-	return c.OfferOfGated(Gated{Gate: v.Gate, Offer: v.Offer, Series: v.Series, Test: v.Creator == TestCreator})
+// PricesChanged tells the edges that a price by card has begun or ended.
+func (c *Catalog) PricesChanged() error {
+	err := c.write(func(*kv.Txn) (*change, error) { return everyVideo(), nil }, func() {})
+	return fault.Wrap("origin/catalog.PricesChanged", err)
 }
 
-// OfferOfGated is OfferOf for an entry of the index. The link and the sales are the video's own, or else those of its
-// series, or else those of the passes in its gate. A test video inherits nothing, and has only sales on test networks.
-func (c *Catalog) OfferOfGated(v Gated) *model.Offer {
-	offer := *cmp.Or(v.Offer, &model.Offer{})
-	if v.Test {
-		offer.Sales = slices.DeleteFunc(slices.Clone(offer.Sales), func(s model.SaleRef) bool {
-			return c.cfg.IsTestChain == nil || !c.cfg.IsTestChain(s.Chain)
-		})
-	} else if c.offers.count() > 0 {
-		offer = offer.Or(c.SharedOffer(OfSeries(v.Series))).Or(c.offerOfPasses(v.Gate))
-	}
-	if offer.IsZero() {
+// addressRow has the origin's address as of its last start. Like lossRows, it is among the offers.
+const addressRow = "address"
+
+// NoteAddress tells the edges if the origin has a new address, to which the links of its prices now lead. Other starts
+// leave their caches alone.
+func (c *Catalog) NoteAddress(url string) error {
+	const op = "origin/catalog.NoteAddress"
+	var was model.Offer
+	err := c.offers.bucket.View([]byte(addressRow), func(raw []byte) error { return json.Unmarshal(raw, &was) })
+	if err == nil && was.URL == url {
 		return nil
 	}
-	return &offer
+
+	err = c.write(func(t *kv.Txn) (*change, error) {
+		return everyVideo(), rewrite(t, c.offers.bucket, addressRow, model.Offer{URL: url})
+	}, func() {})
+	return fault.Wrap(op, err)
 }
 
-// offerOfPasses joins the offers of the passes in a gate.
-func (c *Catalog) offerOfPasses(gate json.RawMessage) (joined model.Offer) {
-	for _, ref := range c.parsed(gate).Rule.Contracts() {
-		joined.Add(c.SharedOffer(OfPass(ref)))
-	}
-	return joined
-}
+// everyVideo is the entry on which edges of all releases drop the videos that they have cached.
+func everyVideo() *change { return &change{Video: model.AllVideos, What: "sites"} }
 
-// parsed returns the zero gate for one that this release cannot read.
-func (c *Catalog) parsed(gate json.RawMessage) model.Gate {
+// Parsed reads a stored gate. It returns the zero gate for one that this release cannot read.
+func (c *Catalog) Parsed(gate json.RawMessage) model.Gate {
 	if c.cfg.ParseGate == nil || len(gate) == 0 {
 		return model.Gate{}
 	}

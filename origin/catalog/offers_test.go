@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"reflect"
+	"slices"
 	"testing"
 
 	"github.com/streamgate/streamgate/internal/fault"
@@ -61,11 +62,15 @@ func TestLaterVideosInheritWhatTheyLack(t *testing.T) {
 	for id, want := range map[model.VideoID]*model.Offer{
 		"single":  {URL: "https://pass.example", Words: "Pass", Sales: courseSale},
 		"episode": {URL: "https://series.example", Sales: courseSale},
-		"own":     {URL: "https://series.example", Sales: ownSale},
+		"own":     {URL: "https://series.example", Sales: slices.Concat(ownSale, courseSale)},
 		"public":  nil,
 		"test":    nil,
 	} {
-		if got, err := c.Offer(t.Context(), id); err != nil || !reflect.DeepEqual(got, want) {
+		got, err := c.Offer(t.Context(), id)
+		if got != nil {
+			got.Plans = nil // older readers see only the rest
+		}
+		if err != nil || !reflect.DeepEqual(got, want) {
 			t.Errorf("%s: %+v, %v; want %+v", id, got, err, want)
 		}
 	}
@@ -204,6 +209,18 @@ func TestAnEdgeWithoutABrandRemovesOnlyItsOwn(t *testing.T) {
 	}{{branded, "Yard"}, {catalog.EdgeBrand{Edge: "edge-2"}, "Yard"}, {catalog.EdgeBrand{Edge: "edge-1"}, ""}} {
 		if err := c.NoteEdgeBrand(t.Context(), step.report); err != nil || c.EdgeBrand().Brand.Name != step.want {
 			t.Errorf("after %+v: %+v, %v", step.report, c.EdgeBrand(), err)
+		}
+	}
+}
+
+func TestEdgesDropTheirLinksOnlyWhenTheAddressChanges(t *testing.T) {
+	c := open(t, shopConfig())
+	for _, start := range []struct {
+		url     string
+		entries uint64
+	}{{"https://a.example", 1}, {"https://a.example", 1}, {"https://b.example", 2}} {
+		if err := c.NoteAddress(start.url); err != nil || c.Feed().Last() != start.entries {
+			t.Errorf("%s: %d entries, want %d; %v", start.url, c.Feed().Last(), start.entries, err)
 		}
 	}
 }

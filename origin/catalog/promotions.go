@@ -9,6 +9,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/plans"
 )
 
 // product is what one offer sells: the gated episodes of a series, or videos without one that share gate and offer.
@@ -60,15 +61,16 @@ func (c *Catalog) shelf(ctx context.Context) (*shelf, error) {
 	s.visible = slices.DeleteFunc(c.Gated(), func(v Gated) bool { return !v.Visible || v.Test })
 	episodes, singles := map[model.VideoID]Gated{}, map[string]*product{}
 	sold := map[model.SeriesID]bool{}
+	offerOf := c.Offerer()
 	for i := range s.visible {
 		v := &s.visible[i]
-		v.Offer = c.OfferOfGated(*v)
+		v.Offer = offerOf(*v)
 		s.trailerUses[v.Trailer]++
-		if v.Offer == nil || c.parsed(v.Gate).Public {
+		if v.Offer == nil || c.Parsed(v.Gate).Public {
 			continue
 		}
 		if v.Series == "" {
-			key := fmt.Sprint(string(v.Gate), *v.Offer)
+			key := fmt.Sprint(string(v.Gate), v.Offer.URL, v.Offer.Words, v.Offer.Sales)
 			singles[key] = cmp.Or(singles[key], &product{})
 			s.add(singles[key], *v)
 			continue
@@ -139,7 +141,7 @@ func (s *shelf) onHomePage() (out []model.Promotion) {
 func (s *shelf) after(v Gated) []model.Promotion {
 	own, p := *cmp.Or(v.Offer, &model.Offer{}), s.productOf(v)
 	sellsTheSame := func(p *product) bool {
-		return slices.ContainsFunc(p.videos[0].Offer.Sales, func(ref model.SaleRef) bool { return slices.Contains(own.Sales, ref) })
+		return slices.ContainsFunc(plans.Sales(*p.videos[0].Offer), func(ref model.SaleRef) bool { return slices.Contains(own.Sales, ref) })
 	}
 	if i := slices.IndexFunc(s.products, sellsTheSame); p == nil && i >= 0 {
 		p = s.products[i]
@@ -148,7 +150,15 @@ func (s *shelf) after(v Gated) []model.Promotion {
 	if p != nil {
 		out = s.seenFrom(v, p)
 	}
-	out.Offer = model.Offer{URL: own.URL, Words: own.Words}.Or(out.Offer)
+
+	ownLinks, others := linksOf(own), plans.In(out.Offer)
+	if p != nil { // the prices are those of the product's gate, which a trailer's link may have outlived
+		ownLinks = slices.DeleteFunc(ownLinks, func(link model.OfferPlan) bool { return !isOutsideLink(link) })
+	}
+	if slices.ContainsFunc(ownLinks, isOutsideLink) {
+		others = slices.DeleteFunc(others, isOutsideLink)
+	}
+	out.Offer = plans.Offer(append(ownLinks, others...))
 	if out.Offer.IsZero() {
 		return nil
 	}
@@ -171,9 +181,15 @@ func (s *shelf) seenFrom(from Gated, p *product) model.Promotion {
 	if i := slices.IndexFunc(p.videos, func(v Gated) bool { return v.Listed }); i >= 0 {
 		return p.promotion(p.videos[i], false)
 	}
-	offer := p.videos[0].Offer
-	return model.Promotion{Offer: model.Offer{URL: offer.URL, Words: offer.Words}}
+	return model.Promotion{Offer: plans.Offer(linksOf(*p.videos[0].Offer))}
 }
+
+// linksOf returns the plans that are bought on a page of their own, and so need no video.
+func linksOf(o model.Offer) []model.OfferPlan {
+	return slices.DeleteFunc(plans.In(o), func(p model.OfferPlan) bool { return p.URL == "" })
+}
+
+func isOutsideLink(p model.OfferPlan) bool { return p.Kind == model.LinkPlan }
 
 // promotion sells a product at one of its videos. With linked, it leads to the series' page too.
 func (p *product) promotion(at Gated, linked bool) model.Promotion {

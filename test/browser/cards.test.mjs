@@ -133,7 +133,7 @@ test('viewers who watch, wait or sign in learn that a video was unpublished, and
   command(demo, ['video', 'unpublish', video]);
   const gone = 'This video is no longer published';
   await says(watching, gone);
-  await Promise.all([watching.page.waitForResponse(/\/sessions$/), watching.press('retry')]);
+  await Promise.all([watching.page.waitForResponse(/\/sessions\?details=quick$/), watching.press('retry')]);
   await late.signInAs('alice');
   for (const viewer of viewers) await says(viewer, gone);
   await snapshot(watching.page, 'unpublished.png');

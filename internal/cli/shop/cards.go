@@ -207,10 +207,5 @@ func (f *cardSaleFlags) check(cmd *cobra.Command) error {
 func (f *cardSaleFlags) sell(ctx context.Context, api *kit.API, contract, price string, lasts time.Duration) error {
 	in := withLasts(map[string]any{"price": price, "every": f.every, "tax": f.tax, "no_resale": f.noResale,
 		"promotion_codes": f.promotionCodes}, lasts)
-	return passCall(ctx, api, contract, "/card_sales", in, func(out map[string]any) any {
-		if was, has := out["replaced_url"].(string); has {
-			fmt.Fprintln(api.Err, "the offer of the pass now leads here, instead of to", kit.Printable(was))
-		}
-		return out["url"]
-	})
+	return passCall(ctx, api, contract, "/card_sales", in, func(out map[string]any) any { return out["url"] })
 }

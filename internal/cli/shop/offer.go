@@ -14,6 +14,7 @@ import (
 	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
 )
 
 // offerBody is an offer as the API has it.
@@ -22,7 +23,8 @@ type offerBody struct {
 	Words string      `json:"words"`
 	Sales []offerSale `json:"sales"`
 
-	Inherited []string `json:"inherited,omitempty"`
+	Inherited []string          `json:"inherited,omitempty"`
+	Plans     []model.OfferPlan `json:"plans,omitempty"`
 	Warnings  []struct {
 		Detail string `json:"detail"`
 	} `json:"warnings,omitempty"`
@@ -62,7 +64,7 @@ func newOfferCmd(api *kit.API, cmd *cobra.Command, path func(arg string) string)
 // VideoOfferCmd returns `streamgate video offer`.
 func VideoOfferCmd(api *kit.API) *cobra.Command {
 	return newOfferCmd(api, &cobra.Command{Use: "offer VIDEO", Short: "Tell refused viewers where they get a pass",
-		Long: offerHelp + "\n\nA video without a page or sales of its own has those of its series, or else of its passes.",
+		Long: offerHelp + "\n\nViewers also get the prices and sales of its series and passes, but only those that help them through its gate.",
 		Example: `  streamgate video offer hd2k4... --url https://yard.example/courses --words 'Passes for all who take a course'
   streamgate video offer hd2k4... --sale 8453:0xe7f1…
   streamgate video offer hd2k4... --remove`,
@@ -178,8 +180,10 @@ func (o *offerCommand) store(c *client.Client, name, path string, next offerBody
 	if o.api.JSON {
 		return kit.PrintJSON(o.api.Out, raw)
 	}
-	if offered, err := readOffer(ctx, c, path); err == nil && len(offered.Inherited) > 0 {
+	if offered, err := readOffer(ctx, c, path); err == nil && len(offered.Inherited)+len(offered.Plans) > 0 {
 		next = offered
+	} else if answer.URL != "" { // a pass still has its price by card
+		next.URL, next.Words = answer.URL, answer.Words
 	}
 	return o.print(name, next)
 }
@@ -202,6 +206,11 @@ func (o *offerCommand) print(name string, offer offerBody) error {
 	}
 	if len(offer.Inherited) > 0 {
 		fmt.Fprintf(tw, "  inherited\t%s, from its series or pass\n", kit.Printable(strings.Join(offer.Inherited, " and ")))
+	}
+	for _, p := range offer.Plans {
+		if p.Kind == model.CardPlan {
+			fmt.Fprintf(tw, "  by card\t%s: %s\n", kit.Printable(p.PassName), kit.Printable(strings.TrimSuffix(p.Price+" a "+p.Every, " a ")))
+		}
 	}
 	return tw.Flush()
 }

@@ -190,13 +190,19 @@ func sell(ctx context.Context, api *kit.API, c *client.Client, path string, term
 	if made.State != "open" {
 		return made, fault.New(op, fault.Conflict, "the sale is not open: %s", cmp.Or(made.Detail, made.State))
 	}
-	var offers struct{ Added, Full int }
+	var offers struct {
+		Added, Full int
+		Warnings    []struct{ Detail string }
+	}
 	if err := c.Call(ctx, "POST", path+client.Path("/%s", made.Contract)+":offer", nil, &offers); err != nil {
 		return made, err
 	}
 	fmt.Fprintf(api.Err, "added to the offer of %s\n", kit.Counted(offers.Added, "video"))
 	if offers.Full > 0 {
 		fmt.Fprintf(api.Err, "skipped %s with four other sales\n", kit.Counted(offers.Full, "video"))
+	}
+	for _, w := range offers.Warnings {
+		fmt.Fprintln(api.Err, kit.Printable(w.Detail))
 	}
 	return made, nil
 }

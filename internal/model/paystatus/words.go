@@ -84,11 +84,11 @@ func Count(n int, noun string) string {
 // Money writes an amount of coins for people, with three significant digits: "0.00125 ETH".
 func Money(coins float64, chain model.ChainID) string {
 	rounded, _ := strconv.ParseFloat(strconv.FormatFloat(coins, 'g', 3, 64), 64)
-	return strconv.FormatFloat(rounded, 'f', -1, 64) + " " + coinOf(chain)
+	return strconv.FormatFloat(rounded, 'f', -1, 64) + " " + CoinOf(chain)
 }
 
-// coinOf agrees with web/player/src/pass/coin.ts.
-func coinOf(chain model.ChainID) string {
+// CoinOf names the coin of a chain. It agrees with web/player/src/pass/coin.ts.
+func CoinOf(chain model.ChainID) string {
 	switch chain {
 	case 56:
 		return "BNB"

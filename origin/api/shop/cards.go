@@ -58,12 +58,7 @@ func (s *Handlers) disconnectCards(w http.ResponseWriter, r *http.Request) error
 	if err := s.Cards.Disconnect(r.Context(), r.URL.Query().Get("force") == "true"); err != nil {
 		return err
 	}
-	for _, c := range s.Passes.Collections.List() {
-		if _, err := s.offerByCard(r.Context(), c, false); err != nil {
-			return err
-		}
-	}
-	return rest.NoContent(w, nil)
+	return rest.NoContent(w, s.Offers.PricesChanged())
 }
 
 // listCardOrders answers GET /v1/card_orders?pass=&state=&token_id=&attention=.

@@ -3,12 +3,11 @@ package shop
 import (
 	"cmp"
 	"net/http"
-	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/internal/net/fairshare"
+	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/cards"
 )
@@ -18,47 +17,6 @@ func (s *Handlers) sellsByCard() error {
 		return fault.New("origin/api/shop.sellsByCard", fault.NotFound, "this origin does not sell by card")
 	}
 	return nil
-}
-
-// shopBody is what anybody who knows a sale's id may learn. It names no video.
-type shopBody struct {
-	Pass          string      `json:"pass_name"`
-	Contract      string      `json:"contract"`
-	Picture       []byte      `json:"picture,omitempty"`
-	Prices        []shopPrice `json:"prices"`
-	Now           time.Time   `json:"now"`
-	SoldOut       bool        `json:"sold_out,omitempty"`
-	Paused        bool        `json:"paused,omitempty"`
-	Test          bool        `json:"test,omitempty"`
-	PortalURL     string      `json:"portal_url,omitempty"`
-	PasskeyDomain string      `json:"passkey_domain,omitempty"`
-}
-
-type shopPrice struct {
-	Sale string `json:"sale"`
-	cards.Terms
-}
-
-type saleRequest struct {
-	Sale string `json:"sale"`
-}
-
-// readCardSale answers POST /v1/checkouts:readSale {sale}, so that nobody makes a passkey in vain.
-func (s *Handlers) readCardSale(w http.ResponseWriter, _ *http.Request, in saleRequest) error {
-	shop, err := s.Cards.Shop(in.Sale)
-	if err != nil {
-		return err
-	}
-
-	out := shopBody{Pass: shop.Collection.Name, Contract: evm.Checksum(shop.Collection.Contract), Prices: []shopPrice{},
-		SoldOut: shop.SoldOut, Paused: shop.Paused, Test: shop.Test, PortalURL: shop.PortalURL, Now: shop.Now.UTC().Truncate(time.Second)}
-	for _, sale := range shop.Sales {
-		out.Prices = append(out.Prices, shopPrice{sale.ID, sale.Terms})
-	}
-
-	out.Picture, _ = s.Labels.Picture(shop.Collection.Contract) // the page works without one
-	out.PasskeyDomain = s.passkeyDomain()
-	return rest.Send(w, http.StatusOK, out)
 }
 
 type checkoutRequest struct {
@@ -83,11 +41,29 @@ func (s *Handlers) startCheckout(w http.ResponseWriter, r *http.Request, in chec
 		return err
 	}
 
+	if err := s.checkStock(in.Sale); err != nil {
+		return err
+	}
+
 	out, err := s.Cards.Checkout(r.Context(), n)
 	if err != nil {
 		return err
 	}
 	return rest.Send(w, http.StatusOK, out)
+}
+
+// checkStock refuses a price whose pass has lost its last video.
+func (s *Handlers) checkStock(sale string) error {
+	price, err := s.Cards.Plan(sale)
+	if err != nil {
+		return err
+	}
+
+	stock, err := s.Offers.StockOf(price)
+	if stock == catalog.Gone {
+		return fault.At("origin/api/shop.checkStock", fault.Conflict, "/sale", "the pass is not for sale, because its videos are gone")
+	}
+	return err
 }
 
 type receiptRequest struct {

@@ -1,7 +1,6 @@
 package shop
 
 import (
-	"context"
 	"net/http"
 	"slices"
 
@@ -15,16 +14,46 @@ import (
 
 // listCardSales answers GET /v1/passes/{contract}/card_sales.
 func (s *Handlers) listCardSales(w http.ResponseWriter, _ *http.Request, c passes.Collection) error {
+	_, stock, err := s.inStock(refOf(c))
+	if err != nil {
+		return err
+	}
+
 	out := struct {
 		cards.Figures
-		Offers int `json:"offers"`
-	}{Figures: s.Cards.Figures(c.Contract)}
+		Offers int           `json:"offers"`
+		Videos catalog.Stock `json:"videos,omitempty"`
+	}{Figures: s.Cards.Figures(c.Contract), Videos: stock}
+	isItsPrice := func(p model.OfferPlan) bool { return p.Kind == model.CardPlan && p.Pass == c.Contract }
 	for _, v := range s.Cluster.PassVideos(refOf(c)) {
-		if slices.ContainsFunc(out.Sales, func(sale cards.SaleFigures) bool { return sale.URL == v.OfferedURL }) {
+		if slices.ContainsFunc(v.Offered.Plans, isItsPrice) {
 			out.Offers++
 		}
 	}
 	return rest.Send(w, http.StatusOK, out)
+}
+
+// inStock returns the open prices of a pass that may be sold, and what buyers must know about its videos.
+func (s *Handlers) inStock(pass model.TokenRef) ([]model.OfferPlan, catalog.Stock, error) {
+	byStock := map[catalog.Stock][]model.OfferPlan{}
+	for _, price := range s.Cards.Plans(pass) {
+		stock, err := s.Offers.StockOf(price)
+		if err != nil {
+			return nil, "", err
+		}
+		byStock[stock] = append(byStock[stock], price)
+	}
+
+	// If only some prices open the videos, as under the rule erc5643, the others are of no use.
+	for _, stock := range []catalog.Stock{catalog.InStock, catalog.NoneYet} {
+		if len(byStock[stock]) > 0 {
+			return byStock[stock], stock, nil
+		}
+	}
+	if len(byStock[catalog.Gone]) > 0 {
+		return nil, catalog.Gone, nil
+	}
+	return nil, catalog.InStock, nil
 }
 
 type cardSaleRequest struct {
@@ -62,14 +91,10 @@ func (s *Handlers) sellByCard(w http.ResponseWriter, r *http.Request, c passes.C
 	}
 
 	rest.NoteDetail(r, map[string]string{"contract": c.Contract.String(), "price": price.String(), "every": in.Every})
-	out := struct {
-		cards.SaleFigures
-		ReplacedURL string `json:"replaced_url,omitempty"`
-	}{SaleFigures: cards.SaleFigures{Sale: sale, URL: s.Cards.URL(sale)}}
-	if out.ReplacedURL, err = s.offerByCard(r.Context(), c, true); err != nil {
+	if err := s.Offers.PricesChanged(); err != nil {
 		return err
 	}
-	return rest.Send(w, http.StatusOK, out)
+	return rest.Send(w, http.StatusOK, cards.SaleFigures{Sale: sale, URL: s.Cards.URL(sale)})
 }
 
 // endCardSale answers POST /v1/passes/{contract}/card_sales/{sale}:end.
@@ -78,33 +103,5 @@ func (s *Handlers) endCardSale(w http.ResponseWriter, r *http.Request, c passes.
 	if err := s.Cards.EndSale(c.Contract, r.PathValue("sale")); err != nil {
 		return err
 	}
-
-	_, err := s.offerByCard(r.Context(), c, false)
-	return rest.NoContent(w, err)
-}
-
-// offerByCard makes the link of a pass's offer lead to its lowest price, or removes the link with the last sale. Only with
-// replace does it touch a link to another shop, which it then returns.
-func (s *Handlers) offerByCard(ctx context.Context, c passes.Collection, replace bool) (replaced string, err error) {
-	_, err = s.Offers.EditOffer(ctx, catalog.OfPass(refOf(c)), func(o *model.Offer) {
-		if !s.Cards.IsURL(o.URL) {
-			if !replace {
-				return
-			}
-			replaced = o.URL
-		}
-		o.URL, o.Words = "", ""
-		if open := s.Cards.OpenSales(c.Contract); len(open) > 0 {
-			o.URL, o.Words = s.Cards.URL(open[0]), wordsOf(open[0])
-		}
-	})
-	return replaced, err
-}
-
-// wordsOf labels the link of a sale. The player translates these two forms (web/player/src/pass/offertexts.ts).
-func wordsOf(sale cards.Sale) string {
-	if sale.Every == "" {
-		return "Buy for " + sale.Price.String()
-	}
-	return "Join for " + sale.Price.String() + " a " + sale.Every
+	return rest.NoContent(w, s.Offers.PricesChanged())
 }

@@ -15,7 +15,7 @@ const maxClaimVideos = 100
 // Course is what a pass opens.
 type Course struct {
 	Videos  []CourseVideo
-	Offer   model.Offer // joins those of the videos that a valid pass opens
+	Offer   model.Offer // the plans that sell the pass again
 	HomeURL string      // of the viewer's library; empty if there is none
 }
 
@@ -36,6 +36,8 @@ type standingBody struct {
 	OfferURL   string    `json:"offer_url,omitempty"`
 	OfferWords string    `json:"offer_words,omitempty"`
 	OnSale     bool      `json:"on_sale,omitempty"` // a sale is offered with its videos
+
+	Plans []model.OfferPlan `json:"plans,omitempty"` // that sell the pass again, by card or at another shop
 }
 
 // addCourse adds to a claimed link how long its pass is valid, and what it opens now.
@@ -53,6 +55,7 @@ func (s *Handlers) addCourse(ctx context.Context, out *claimBody, c passes.Colle
 	out.HomeURL = course.HomeURL
 	if !out.EndsAt.IsZero() {
 		out.OfferURL, out.OfferWords, out.OnSale = course.Offer.URL, course.Offer.Words, len(course.Offer.Sales) > 0
+		out.Plans = slices.DeleteFunc(course.Offer.Plans, func(p model.OfferPlan) bool { return p.URL == "" })
 	}
 	if i := slices.IndexFunc(course.Videos, func(v CourseVideo) bool { return v.ID == in.Video }); i >= 0 {
 		out.Videos = append(out.Videos, course.Videos[i])

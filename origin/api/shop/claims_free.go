@@ -8,6 +8,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/plans"
 	"github.com/streamgate/streamgate/internal/net/fairshare"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/passes"
@@ -33,7 +34,7 @@ func (s *Handlers) offeredSale(ctx context.Context, in freeSaleBody) (model.Sale
 	if err != nil && fault.KindOf(err) != fault.NotFound {
 		return model.SaleRef{}, err
 	}
-	sales := cmp.Or(offer, &model.Offer{}).Sales
+	sales := plans.Sales(*cmp.Or(offer, &model.Offer{}))
 	i := slices.IndexFunc(sales, func(ref model.SaleRef) bool { return ref.Contract == contract })
 	if i < 0 {
 		return model.SaleRef{}, fault.New("origin/api/shop.offeredSale", fault.NotFound, "no published video with this id offers this sale")

@@ -3,6 +3,7 @@ package shop
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -33,7 +34,11 @@ type offerFields struct {
 		Chain    model.ChainID `json:"chain"`
 		Contract string        `json:"contract"`
 	}] `json:"sales"`
-	Inherited []string `json:"inherited"` // ignored, so that an offer can be sent back as it was read
+
+	// These are ignored, so that an offer can be sent back as it was read.
+	Inherited []string        `json:"inherited"`
+	Plans     json.RawMessage `json:"plans"`
+	Warnings  json.RawMessage `json:"warnings"`
 }
 
 func (in offerFields) offer() (model.Offer, error) {
@@ -63,16 +68,21 @@ func (s *Handlers) putOffer(w http.ResponseWriter, r *http.Request, id model.Vid
 	if err := checkOffer(offer); err != nil {
 		return err
 	}
-	if err := s.checkTestOffer(r.Context(), id, offer.Sales); err != nil {
+
+	v, err := s.Videos.Get(r.Context(), id)
+	if err != nil {
+		return err
+	}
+	if err := s.checkTestOffer(v, offer.Sales); err != nil {
 		return err
 	}
 
-	warnings, err := s.checkSales(r.Context(), offer.Sales)
+	warnings, err := s.checkSales(r.Context(), offer.Sales, s.helpsThrough(v.Gate))
 	if err != nil {
 		return err
 	}
 
-	v, err := s.Videos.SetOffer(r.Context(), id, &offer)
+	v, err = s.Videos.SetOffer(r.Context(), id, &offer)
 	if err != nil {
 		return err
 	}
@@ -125,9 +135,9 @@ func (s *Handlers) salesOf(ctx context.Context, refs []model.SaleRef) ([]model.S
 	}
 }
 
-// checkSales rejects contracts that are not sales, and warns about sales that cannot sell. Without a
+// checkSales rejects contracts that are not sales, and warns about sales that cannot sell or do not help. Without a
 // watcher it only warns, as for gates.
-func (s *Handlers) checkSales(ctx context.Context, refs []model.SaleRef) (out []rest.Warning, err error) {
+func (s *Handlers) checkSales(ctx context.Context, refs []model.SaleRef, helps func(model.Sale) bool) (out []rest.Warning, err error) {
 	if len(refs) == 0 {
 		return nil, nil
 	}
@@ -147,6 +157,8 @@ func (s *Handlers) checkSales(ctx context.Context, refs []model.SaleRef) (out []
 				Detail: "the sale may not mint passes yet: streamgate contract grant-role " + evm.Checksum(sales[n].Pass) + " minter " + evm.Checksum(ref.Contract)})
 		case !sales[n].Open:
 			out = append(out, rest.Warning{Field: at, Detail: "the sale is over or sold out"})
+		case !helps(sales[n]):
+			out = append(out, rest.Warning{Field: at, Detail: unhelpfulSale(sales[n])})
 		}
 	}
 	return out, nil
@@ -158,19 +170,28 @@ func (s *Handlers) getOffer(w http.ResponseWriter, r *http.Request, id model.Vid
 	if err != nil {
 		return err
 	}
-	own, out := cmp.Or(v.Offer, &model.Offer{}), offerAnswer{Offer: v.Offer}
-	if v.Creator != catalog.TestCreator { // it inherits nothing, and its creator sees what is stored
-		out.Offer = s.Offers.OfferOf(v)
-	}
-	if out.Offer == nil {
+	own := *cmp.Or(v.Offer, &model.Offer{})
+	offered := *cmp.Or(s.Offers.OfferOf(v), &model.Offer{})
+	if own.IsZero() && offered.IsZero() {
 		return fault.New("origin/api/shop.getOffer", fault.NotFound, "the video has no offer: PUT one")
 	}
-	if out.URL != own.URL {
+
+	// What is stored stays in the answer even if viewers do not get it, because programs send the answer back.
+	out := offerAnswer{Offer: &model.Offer{URL: own.URL, Words: own.Words, Sales: slices.Clone(own.Sales)}}
+	if own.URL == "" && offered.URL != "" {
+		out.URL, out.Words = offered.URL, offered.Words
 		out.Inherited = append(out.Inherited, "url")
 	}
-	if len(out.Sales) != len(own.Sales) {
+	if len(own.Sales) == 0 && len(offered.Sales) > 0 {
 		out.Inherited = append(out.Inherited, "sales")
 	}
+	for _, ref := range offered.Sales {
+		if len(out.Sales) < maxOfferSales && !slices.Contains(out.Sales, ref) {
+			out.Sales = append(out.Sales, ref)
+		}
+	}
+
+	out.Plans, out.Warnings = s.review(r.Context(), offered, own.Sales, v.Gate)
 	return rest.Send(w, http.StatusOK, out)
 }
 
@@ -181,10 +202,9 @@ func (s *Handlers) deleteOffer(w http.ResponseWriter, r *http.Request, id model.
 }
 
 // checkTestOffer refuses sales on real networks in the offer of a test video, whoever sets it.
-func (s *Handlers) checkTestOffer(ctx context.Context, id model.VideoID, sales []model.SaleRef) error {
-	v, err := s.Videos.Get(ctx, id)
-	if err != nil || v.Creator != catalog.TestCreator || s.IsTestChain == nil {
-		return err
+func (s *Handlers) checkTestOffer(v model.Video, sales []model.SaleRef) error {
+	if v.Creator != catalog.TestCreator || s.IsTestChain == nil {
+		return nil
 	}
 	for i, sale := range sales {
 		if !s.IsTestChain(sale.Chain) {

@@ -2,6 +2,7 @@ package shop
 
 import (
 	"cmp"
+	"encoding/json"
 	"fmt"
 	"net/http"
 	"slices"
@@ -17,13 +18,14 @@ import (
 
 // PassVideo is a video whose gate names a pass.
 type PassVideo struct {
-	ID           model.VideoID `json:"id"`
-	Title        string        `json:"title"`
-	ChecksExpiry bool          `json:"checks_expiry"`       // false if an expired pass opens it too
-	WatchURL     string        `json:"watch_url,omitempty"` // empty unless it is published or announced
-	Offer        model.Offer   `json:"-"`                   // its own link, and its own or inherited sales; must not be changed
-	OfferedURL   string        `json:"-"`                   // the link that its viewers get
-	Listed       bool          `json:"-"`
+	ID           model.VideoID   `json:"id"`
+	Title        string          `json:"title"`
+	ChecksExpiry bool            `json:"checks_expiry"`       // false if an expired pass opens it too
+	WatchURL     string          `json:"watch_url,omitempty"` // empty unless it is published or announced
+	Gate         json.RawMessage `json:"-"`
+	Stored       model.Offer     `json:"-"` // its own; must not be changed
+	Offered      model.Offer     `json:"-"` // what its viewers get; nor this
+	Listed       bool            `json:"-"`
 }
 
 // collectionBody is a collection as people see it: without its salt, and with the checksum of its address.

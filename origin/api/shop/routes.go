@@ -21,7 +21,7 @@ func (s *Handlers) PublicRoutes() []rest.Route {
 		{Pattern: "POST /v1/claims:resend", Handle: fromViewer(s.offersRecovery, s.resendLinks)},
 		{Pattern: "POST /v1/claims:readRecovery", Handle: fromViewer(s.offersRecovery, s.readRecovery)},
 		{Pattern: "POST /v1/claims:recover", Handle: fromViewer(s.offersRecovery, s.recoverPasses)},
-		// cards_checkouts.go: for buyers, who have no account, and for Stripe.
+		// cards_page.go and cards_checkouts.go: for buyers, who have no account, and for Stripe.
 		{Pattern: "GET /buy", Handle: s.ClaimPage}, // the page tells itself apart by its path
 		{Pattern: "POST /v1/checkouts:readSale", Handle: fromViewer(s.sellsByCard, s.readCardSale)},
 		{Pattern: "POST /v1/checkouts", Handle: fromViewer(s.sellsByCard, s.startCheckout)},
@@ -86,7 +86,7 @@ func (s *Handlers) AccountRoutes() []rest.Route {
 			Action: "claimLink.mail", Secret: true},
 		{Pattern: "POST /v1/passes/{contract}:setRecovery", Scope: account.VideosWrite, Handle: s.ownPass(withBody(s.setRecovery)),
 			Action: "passes.setRecovery"},
-		// sales.go
+		// sales.go and sales_offer.go
 		{Pattern: "GET /v1/passes/{contract}/sales", Scope: account.VideosRead, Handle: with(s.passOf, s.listPassSales)},
 		{Pattern: "POST /v1/passes/{contract}/sales", Scope: account.VideosWrite, Handle: s.ownCollection(s.sellPasses),
 			Action: "sale.create"},

@@ -1,14 +1,15 @@
 package shop
 
 import (
-	"cmp"
 	"context"
 	"net/http"
 	"slices"
 
-	"github.com/streamgate/streamgate/internal/fault"
+	"golang.org/x/sync/errgroup"
+
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/internal/model/plans"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/passes"
@@ -16,6 +17,9 @@ import (
 
 // maxListedSales bounds the sales that one request reads from the chain.
 const maxListedSales = 64
+
+// concurrentSaleReads keeps that many to four rounds, and leaves most of a watcher's slots to viewers.
+const concurrentSaleReads = 4
 
 // passSale is a sale as its creator follows it.
 type passSale struct {
@@ -73,16 +77,25 @@ func (s *Handlers) withChain(out passSale, seen model.Sale) passSale {
 
 // readSales reads sales through a watcher, and tells the collections what it has seen.
 func (s *Handlers) readSales(ctx context.Context, refs []model.SaleRef) (map[model.SaleRef]model.Sale, error) {
+	batches := slices.Collect(slices.Chunk(refs, maxOfferSales))
+	read := make([][]model.Sale, len(batches))
+	reads, ctx := errgroup.WithContext(ctx)
+	reads.SetLimit(concurrentSaleReads)
+	for i, batch := range batches {
+		reads.Go(func() (err error) {
+			read[i], err = s.Cluster.Sales(ctx, batch, model.Wallet{})
+			return err
+		})
+	}
+	if err := reads.Wait(); err != nil {
+		return nil, err
+	}
+
+	sales := slices.Concat(read...)
+	s.observe(sales)
 	out := map[model.SaleRef]model.Sale{}
-	for some := range slices.Chunk(refs, maxOfferSales) {
-		sales, err := s.Cluster.Sales(ctx, some, model.Wallet{})
-		if err != nil {
-			return nil, err
-		}
-		s.observe(sales)
-		for _, seen := range sales {
-			out[seen.SaleRef] = seen
-		}
+	for _, seen := range sales {
+		out[seen.SaleRef] = seen
 	}
 	return out, nil
 }
@@ -107,11 +120,18 @@ func (s *Handlers) listPassSales(w http.ResponseWriter, r *http.Request, pass mo
 		}
 	}
 
+	// A stored sale that no viewer is offered may still have money to collect.
+	others := slices.Clone(s.Offers.SharedOffer(catalog.OfPass(pass)).Sales)
 	for _, v := range s.Cluster.PassVideos(pass) {
-		for _, ref := range v.Offer.Sales {
-			if offers[ref]++; ref.Chain == pass.Chain && len(refs) < maxListedSales && !slices.Contains(refs, ref) {
-				refs = append(refs, ref)
-			}
+		others = append(others, v.Stored.Sales...)
+		for _, ref := range plans.Sales(v.Offered) {
+			offers[ref]++
+			others = append(others, ref)
+		}
+	}
+	for _, ref := range others {
+		if ref.Chain == pass.Chain && len(refs) < maxListedSales && !slices.Contains(refs, ref) {
+			refs = append(refs, ref)
 		}
 	}
 
@@ -187,106 +207,8 @@ func (s *Handlers) endPassSale(w http.ResponseWriter, r *http.Request, c passes.
 		return err
 	}
 
-	ended := model.SaleRef{Chain: c.Chain, Contract: at}
-	pass := refOf(c)
-	withdraw := func(sales []model.SaleRef) []model.SaleRef {
-		return slices.DeleteFunc(sales, func(ref model.SaleRef) bool { return ref == ended })
-	}
-
-	// The pass comes first, so that videos which inherit its sales get none of their own.
-	if _, err := s.Offers.EditOffer(r.Context(), catalog.OfPass(pass), func(o *model.Offer) { o.Sales = withdraw(o.Sales) }); err != nil {
-		return err
-	}
-	if _, err := s.editOffers(r.Context(), pass, withdraw); err != nil {
+	if err := s.withdraw(r.Context(), refOf(c), model.SaleRef{Chain: c.Chain, Contract: at}); err != nil {
 		return err
 	}
 	return rest.Send(w, http.StatusAccepted, struct{}{})
-}
-
-// offerPassSale answers POST /v1/passes/{contract}/sales/{sale}:offer?chain=. It adds the sale to the offer of each
-// video of the pass, and to that of the pass for later videos.
-func (s *Handlers) offerPassSale(w http.ResponseWriter, r *http.Request, pass model.TokenRef) error {
-	at, err := rest.WalletOf("sale", r.PathValue("sale"))
-	if err != nil {
-		return err
-	}
-
-	notePass(r, pass.Contract, "sale", at.String())
-	ref := model.SaleRef{Chain: pass.Chain, Contract: at}
-	if sales, err := s.salesOf(r.Context(), []model.SaleRef{ref}); err != nil {
-		return err
-	} else if len(sales) == 0 || sales[0].Pass != pass.Contract {
-		return fault.New("origin/api/shop.offerPassSale", fault.NotFound, "no sale of this pass is at %s", evm.Checksum(at))
-	}
-
-	full, finished := 0, s.finishedSales(r.Context())
-	added, err := s.editOffers(r.Context(), pass, func(sales []model.SaleRef) []model.SaleRef {
-		if slices.Contains(sales, ref) {
-			return sales
-		}
-		if len(sales) >= maxOfferSales {
-			sales = slices.DeleteFunc(sales, finished)
-		}
-		if len(sales) >= maxOfferSales {
-			full++
-			return sales
-		}
-		return append(sales, ref)
-	})
-	if err == nil {
-		err = s.addToPassOffer(r.Context(), pass, ref, finished)
-	}
-	if err != nil {
-		return err
-	}
-	return rest.Send(w, http.StatusOK, map[string]int{"added": added, "full": full})
-}
-
-// addToPassOffer adds a sale to the offer that later videos inherit, if that has room or a finished sale to drop.
-func (s *Handlers) addToPassOffer(ctx context.Context, pass model.TokenRef, sale model.SaleRef, finished func(model.SaleRef) bool) error {
-	// The chain is read before the edit, during which the catalog takes no other write.
-	isOver := map[model.SaleRef]bool{}
-	if sales := s.Offers.SharedOffer(catalog.OfPass(pass)).Sales; len(sales) >= maxOfferSales {
-		for _, ref := range sales {
-			isOver[ref] = finished(ref)
-		}
-	}
-	_, err := s.Offers.EditOffer(ctx, catalog.OfPass(pass), func(o *model.Offer) {
-		o.Sales = slices.DeleteFunc(o.Sales, func(ref model.SaleRef) bool { return isOver[ref] })
-		o.Add(model.Offer{Sales: []model.SaleRef{sale}})
-	})
-	return err
-}
-
-// finishedSales returns a function that reports whether a sale is over and has no money left. It reads each once.
-func (s *Handlers) finishedSales(ctx context.Context) func(model.SaleRef) bool {
-	known := map[model.SaleRef]bool{}
-	return func(ref model.SaleRef) bool {
-		if _, ok := known[ref]; !ok {
-			seen, err := s.readSales(ctx, []model.SaleRef{ref})
-			known[ref] = err == nil && !seen[ref].Open && cmp.Or(seen[ref].Balance, seen[ref].TokenBalance) == "0"
-		}
-		return known[ref]
-	}
-}
-
-// editOffers changes the sales that the videos of a pass offer, and returns how many videos that changed.
-func (s *Handlers) editOffers(
-	ctx context.Context, pass model.TokenRef, edit func([]model.SaleRef) []model.SaleRef,
-) (changed int, err error) {
-	for _, v := range s.Cluster.PassVideos(pass) {
-		offer := &model.Offer{URL: v.Offer.URL, Words: v.Offer.Words, Sales: edit(slices.Clone(v.Offer.Sales))}
-		if slices.Equal(offer.Sales, v.Offer.Sales) {
-			continue
-		}
-		if offer.URL == "" && len(offer.Sales) == 0 {
-			offer = nil
-		}
-		if _, err := s.Videos.SetOffer(ctx, v.ID, offer); err == nil {
-			changed++
-		} else if fault.KindOf(err) != fault.NotFound {
-			return changed, err
-		}
-	}
-	return changed, nil
 }

@@ -7,6 +7,7 @@ package shop
 
 import (
 	"context"
+	"encoding/json"
 	"net/http"
 
 	"github.com/streamgate/streamgate/internal/model"
@@ -45,14 +46,22 @@ type Cluster interface {
 	PasskeyDomain() (domain string, watch bool)
 	// HomeURL returns the address of the home page; empty if there is none.
 	HomeURL() string
+	// WatchURL returns the address of a video's page; empty if there is no edge.
+	WatchURL(id model.VideoID) string
 }
 
-// Offers has the offers of series and passes; *catalog.Catalog implements it.
+// Offers has the offers of series and passes, and derives those of videos; *catalog.Catalog implements it.
 type Offers interface {
 	SharedOffer(of catalog.OfferOwner) model.Offer
 	EditOffer(ctx context.Context, of catalog.OfferOwner, edit func(*model.Offer)) (model.Offer, error)
 	// OfferOf returns a video's offer with what it inherits, nil for none.
 	OfferOf(v model.Video) *model.Offer
+	Alternatives(pass model.TokenRef) (model.Offer, model.Gate)
+	ManagedSale(ref model.SaleRef) (model.Sale, bool)
+	StockOf(price model.OfferPlan) (catalog.Stock, error)
+	PricesChanged() error
+	Shown(ctx context.Context, id model.VideoID) (model.PublicVideo, error)
+	Parsed(gate json.RawMessage) model.Gate
 }
 
 // Videos has the offers of single videos.

@@ -48,13 +48,6 @@ func (s *Service) URL(sale Sale) string {
 	return s.cfg.PublicURL + buyPage + sale.ID
 }
 
-// IsURL reports whether a link leads to one of the sales, even under an earlier address of the origin.
-func (s *Service) IsURL(link string) bool {
-	_, id, _ := strings.Cut(link, buyPage)
-	_, err := s.saleWith(id)
-	return err == nil
-}
-
 // check fails unless a collection can be sold on these terms.
 func (t Terms) check(c passes.Collection) error {
 	const op = "origin/shop/cards"

@@ -190,6 +190,23 @@ func (s Sales) Of(contract model.Address) (out []Sale) {
 	return out
 }
 
+// Find returns the terms of a sale, and whether it was open when it was last read.
+func (s Sales) Find(ref model.SaleRef) (model.Sale, bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, c := range s.collections {
+		one := c.sales[ref.Contract]
+		if one == nil || c.Chain != ref.Chain {
+			continue
+		}
+
+		isLate := !one.Ends.IsZero() && time.Now().After(one.Ends)
+		return model.Sale{SaleRef: ref, Pass: c.Contract, PassName: c.Name, Price: one.Price, TokenPrice: one.TokenPrice,
+			LastsSeconds: one.Lasts, Open: one.State == Done && !one.Closed && !one.Ending && !isLate}, true
+	}
+	return model.Sale{}, false
+}
+
 // Observe takes note of a sale that was read from the chain. One that was made elsewhere counts towards the supply
 // from now on, and one that is over releases its unsold passes.
 func (s Sales) Observe(seen model.Sale) {

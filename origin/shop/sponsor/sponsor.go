@@ -26,6 +26,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/internal/model/plans"
 	"github.com/streamgate/streamgate/internal/security/passkey"
 	"github.com/streamgate/streamgate/origin/shop/due"
 )
@@ -150,7 +151,7 @@ func (s *Sponsor) Claim(ctx context.Context, video model.VideoID, c model.Signed
 	if err != nil {
 		return model.ClaimStatus{}, fault.Wrap(op, err)
 	}
-	if offer == nil || !slices.Contains(offer.Sales, c.SaleRef) {
+	if offer == nil || !slices.Contains(plans.Sales(*offer), c.SaleRef) {
 		return model.ClaimStatus{}, fault.At(op, fault.Invalid, "/contract", "the video does not offer this sale")
 	}
 	s.mu.Lock()

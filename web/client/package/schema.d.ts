@@ -1369,7 +1369,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Add a sale to the offer of each video whose gate names its pass, and to that of the pass for later videos */
+        /** Offer a sale with each video that its passes help to open, including later ones */
         post: operations["offerPassSale"];
         delete?: never;
         options?: never;
@@ -4076,7 +4076,7 @@ export interface components {
             url: string;
             /** @description Paid orders, except refunded and disputed ones. */
             sold: number;
-            /** @description In the answer to SellByCard: the link to another shop that the pass's offer had. */
+            /** @description Set only by release 0.5, in which a price replaced the link to another shop. */
             replaced_url?: string;
         };
         /** @description The memberships of a pass. */
@@ -4150,8 +4150,10 @@ export interface components {
             members?: components["schemas"]["CardMembers"];
             /** @description Why no checkout can start now. */
             problem?: string;
-            /** @description How many videos lead to these sales. The others have a link of their own, or from their series. */
+            /** @description How many videos offer these sales. The others would not accept their passes. */
             offers: number;
+            /** @description Set if the open prices have no published or announced video: none_yet, which buyers are told, or gone, which stops sales. */
+            videos?: string;
         };
         /** @description A page of orders. */
         ListCardOrdersResponse: {
@@ -5603,8 +5605,9 @@ export interface components {
         /** @description How many videos got the offer. */
         OfferPassSaleResponse: {
             added: number;
-            /** @description Videos that were skipped, because they offer four sales that are open or have money to collect. */
+            /** @description Videos that were skipped, because the pass offers four sales that are open or have money to collect. */
             full: number;
+            warnings?: components["schemas"]["Warning"][];
         };
         /** @description The sale is being ended. */
         EndPassSaleResponse: Record<string, unknown>;
@@ -5921,10 +5924,37 @@ export interface components {
             words?: string;
             /** @description Contracts that sell passes on the watch page itself. */
             sales?: components["schemas"]["SaleRef"][];
-            /** @description Only in the answer to a request that has set the offer. */
+            /** @description What viewers are not offered, and why. */
             readonly warnings?: components["schemas"]["Warning"][];
             /** @description What a video's offer has from its series or its passes: url (with the words), sales or both. */
             readonly inherited?: string[];
+            /** @description In the answer to GetOffer: every way to buy the video, as its viewers are shown them. */
+            readonly plans?: components["schemas"]["OfferPlan"][];
+        };
+        /** @description One way to get a pass. */
+        OfferPlan: {
+            /** @description One of card, coin, token and link. Later releases may add others. */
+            kind: string;
+            chain?: number;
+            /** @description The collection. Missing for the link of a video or a series. */
+            pass?: components["schemas"]["Address"];
+            pass_name?: string;
+            /** @description The id of a price by card, or the contract of a sale on the chain. */
+            sale?: string;
+            /** @description With its currency, such as 9.50 EUR or 0.02 ETH. */
+            price?: string;
+            /** @description For a membership: month or year. */
+            every?: string;
+            /** @description How long a pass that is paid once is valid. Missing if it does not expire. */
+            lasts_seconds?: number;
+            /** @description Where it is bought, unless that is on the video's page. */
+            url?: string;
+            /** @description The creator's label. */
+            words?: string;
+            /** @description How many videos it opens by itself, if that is known. */
+            video_count?: number;
+            /** @description Whether it is known to open this video by itself. */
+            sufficient: boolean;
         };
         /** @description A contract that sells passes. */
         SaleRef: {
@@ -7275,6 +7305,8 @@ export interface components {
             /** @description the pass stays on passkeys */
             no_resale?: boolean;
             membership?: components["schemas"]["Membership"];
+            /** @description the prices by card and the links that sell an expiring pass again */
+            plans?: components["schemas"]["OfferPlan"][];
         };
     };
     responses: {
@@ -13663,6 +13695,8 @@ export interface operations {
             content: {
                 "application/json": {
                     sale: string;
+                    /** @description the video that has led the buyer here */
+                    video?: string;
                 };
             };
         };
@@ -13688,6 +13722,8 @@ export interface operations {
                             tax?: boolean;
                             no_resale?: boolean;
                             promotion_codes?: boolean;
+                            /** @description it does not open the request's video by itself */
+                            insufficient?: boolean;
                         }[];
                         /**
                          * Format: date-time
@@ -13701,6 +13737,14 @@ export interface operations {
                         test?: boolean;
                         portal_url?: string;
                         passkey_domain?: string;
+                        /** @description none_yet if the pass has no video yet; gone if it has lost its last one, and so has no prices */
+                        videos?: string;
+                        /** @description those of the request's video, or else those that open all videos of this pass */
+                        plans?: components["schemas"]["OfferPlan"][];
+                        /** @description the page of the request's video, on which sales on the chain are bought */
+                        watch_url?: string;
+                        /** @description that page may also have sales of collections that were not made here */
+                        more_plans?: boolean;
                     };
                 };
             };

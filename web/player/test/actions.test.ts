@@ -1,4 +1,4 @@
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { Api, type Refusal } from '../src/api/api';
 import { passActions } from '../src/card/actions';
 import type { Parts } from '../src/parts';
@@ -6,26 +6,42 @@ import type { Parts } from '../src/parts';
 const sale = { chain: 1, contract: '0x5a', price_wei: '0', supply: 5, sold: 1, ended: false, open: true };
 
 function refused(refusal: Refusal, backend = '') {
-  const session = { open: vi.fn() };
   const about = { facts: { offer: { sales: [sale] } } };
   const api = new Api('https://edge.test');
-  const parts = { id: 'v', api, host: { backend }, store: { now: { refusal } }, about, session, login: {} };
-  return { choices: passActions(parts as unknown as Parts), session };
+  const parts = { id: 'v', api, host: { backend }, store: { now: { refusal } }, about, login: {} };
+  return passActions(parts as unknown as Parts);
 }
 
 it("a viewer whom a site's backend refuses gets a pass on the watch page", () => {
-  const { choices } = refused({}, 'https://school.test/session');
+  const choices = refused({}, 'https://school.test/session');
   expect(choices).toMatchObject([
     { label: 'Get a pass for free (does not expire)', href: 'https://edge.test/watch/v', newTab: true },
   ]);
 });
 
-it('the edge is asked again for a sale that it could not read in time', () => {
-  const { choices, session } = refused({});
-  choices[0]?.run();
-  expect(session.open).toHaveBeenCalledOnce();
+it("a sale that a refusal lacks is offered as the video's facts have it", () => {
+  expect(refused({ missing_prices: 'reading' })).toMatchObject([{ action: 'get-pass' }]);
+});
+
+it('a sale that the video has stopped offering is not taken from its old facts', () => {
+  expect(refused({})).toEqual([]);
+});
+
+it('each plan names its pass, and an ended membership comes first', () => {
+  const card = { kind: 'card', url: 'https://origin.test/buy?sale=a', sufficient: true } as const;
+  const choices = refused({
+    rules: [{ rule: 'erc5643', contract: '0xc1', enough: false, ended_at: '2026-01-01T00:00:00Z' }],
+    plans: [
+      { ...card, pass: '0xc0', pass_name: 'Course', price: '79 EUR', sufficient: false },
+      { ...card, pass: '0xc1', pass_name: 'Club', price: '9 EUR', every: 'month', video_count: 3 },
+    ],
+  });
+  expect(choices).toMatchObject([
+    { label: 'Club · Join for 9 EUR a month · 3 videos', href: `${card.url}&video=v` },
+    { label: 'Course · Buy for 79 EUR · not enough by itself' },
+  ]);
 });
 
 it('a sale that is closed for this wallet is not offered', () => {
-  expect(refused({ sales: [{ ...sale, open: false, per_wallet: 1, taken: 1 }] }).choices).toEqual([]);
+  expect(refused({ sales: [{ ...sale, open: false, per_wallet: 1, taken: 1 }] })).toEqual([]);
 });

@@ -224,7 +224,7 @@ type CardSale struct {
 	Url string `protobuf:"bytes,11,opt,name=url,proto3" json:"url,omitempty"`
 	// Paid orders, except refunded and disputed ones.
 	Sold int32 `protobuf:"varint,12,opt,name=sold,proto3" json:"sold,omitempty"`
-	// In the answer to SellByCard: the link to another shop that the pass's offer had.
+	// Set only by release 0.5, in which a price replaced the link to another shop.
 	ReplacedUrl   *string `protobuf:"bytes,13,opt,name=replaced_url,json=replacedUrl,proto3,oneof" json:"replaced_url,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -887,8 +887,10 @@ type ListCardSalesResponse struct {
 	Members *CardMembers `protobuf:"bytes,3,opt,name=members,proto3,oneof" json:"members,omitempty"`
 	// Why no checkout can start now.
 	Problem *string `protobuf:"bytes,4,opt,name=problem,proto3,oneof" json:"problem,omitempty"`
-	// How many videos lead to these sales. The others have a link of their own, or from their series.
-	Offers        int32 `protobuf:"varint,5,opt,name=offers,proto3" json:"offers,omitempty"`
+	// How many videos offer these sales. The others would not accept their passes.
+	Offers int32 `protobuf:"varint,5,opt,name=offers,proto3" json:"offers,omitempty"`
+	// Set if the open prices have no published or announced video: none_yet, which buyers are told, or gone, which stops sales.
+	Videos        *string `protobuf:"bytes,6,opt,name=videos,proto3,oneof" json:"videos,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -956,6 +958,13 @@ func (x *ListCardSalesResponse) GetOffers() int32 {
 		return x.Offers
 	}
 	return 0
+}
+
+func (x *ListCardSalesResponse) GetVideos() string {
+	if x != nil && x.Videos != nil {
+		return *x.Videos
+	}
+	return ""
 }
 
 type SellByCardRequest struct {
@@ -1560,18 +1569,20 @@ const file_streamgate_api_v1_card_proto_rawDesc = "" +
 	"\x05force\x18\x01 \x01(\bR\x05force\"A\n" +
 	"\x14ListCardSalesRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
-	"\aAddressR\bcontract\"\xf9\x01\n" +
+	"\aAddressR\bcontract\"\xa1\x02\n" +
 	"\x15ListCardSalesResponse\x12:\n" +
 	"\n" +
 	"card_sales\x18\x01 \x03(\v2\x1b.streamgate.api.v1.CardSaleR\tcardSales\x12\x16\n" +
 	"\x06income\x18\x02 \x03(\tR\x06income\x12=\n" +
 	"\amembers\x18\x03 \x01(\v2\x1e.streamgate.api.v1.CardMembersH\x00R\amembers\x88\x01\x01\x12\x1d\n" +
 	"\aproblem\x18\x04 \x01(\tH\x01R\aproblem\x88\x01\x01\x12\x16\n" +
-	"\x06offers\x18\x05 \x01(\x05R\x06offersB\n" +
+	"\x06offers\x18\x05 \x01(\x05R\x06offers\x12\x1b\n" +
+	"\x06videos\x18\x06 \x01(\tH\x02R\x06videos\x88\x01\x01B\n" +
 	"\n" +
 	"\b_membersB\n" +
 	"\n" +
-	"\b_problem\"\xff\x01\n" +
+	"\b_problemB\t\n" +
+	"\a_videos\"\xff\x01\n" +
 	"\x11SellByCardRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12\x1a\n" +

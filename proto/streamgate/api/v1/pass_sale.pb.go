@@ -502,8 +502,9 @@ func (x *OfferPassSaleRequest) GetChain() uint64 {
 type OfferPassSaleResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Added int32                  `protobuf:"varint,1,opt,name=added,proto3" json:"added,omitempty"`
-	// Videos that were skipped, because they offer four sales that are open or have money to collect.
-	Full          int32 `protobuf:"varint,2,opt,name=full,proto3" json:"full,omitempty"`
+	// Videos that were skipped, because the pass offers four sales that are open or have money to collect.
+	Full          int32      `protobuf:"varint,2,opt,name=full,proto3" json:"full,omitempty"`
+	Warnings      []*Warning `protobuf:"bytes,3,rep,name=warnings,proto3" json:"warnings,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -550,6 +551,13 @@ func (x *OfferPassSaleResponse) GetFull() int32 {
 		return x.Full
 	}
 	return 0
+}
+
+func (x *OfferPassSaleResponse) GetWarnings() []*Warning {
+	if x != nil {
+		return x.Warnings
+	}
+	return nil
 }
 
 type EndPassSaleRequest struct {
@@ -645,7 +653,7 @@ var File_streamgate_api_v1_pass_sale_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_pass_sale_proto_rawDesc = "" +
 	"\n" +
-	"!streamgate/api/v1/pass_sale.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\x1a\x1cstreamgate/api/v1/sale.proto\"\xdd\x06\n" +
+	"!streamgate/api/v1/pass_sale.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1fstreamgate/api/v1/options.proto\x1a\x1cstreamgate/api/v1/sale.proto\"\xdd\x06\n" +
 	"\bPassSale\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12'\n" +
@@ -708,10 +716,11 @@ const file_streamgate_api_v1_pass_sale_proto_rawDesc = "" +
 	"\aAddressR\bcontract\x12!\n" +
 	"\x04sale\x18\x02 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\x04sale\x12\x14\n" +
-	"\x05chain\x18\x03 \x01(\x04R\x05chain\"A\n" +
+	"\x05chain\x18\x03 \x01(\x04R\x05chain\"\x81\x01\n" +
 	"\x15OfferPassSaleResponse\x12\x14\n" +
 	"\x05added\x18\x01 \x01(\x05R\x05added\x12\x12\n" +
-	"\x04full\x18\x02 \x01(\x05R\x04full\"b\n" +
+	"\x04full\x18\x02 \x01(\x05R\x04full\x12>\n" +
+	"\bwarnings\x18\x03 \x03(\v2\x1a.streamgate.api.v1.WarningB\x06\x8a\xe7\x18\x02h\x01R\bwarnings\"b\n" +
 	"\x12EndPassSaleRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12!\n" +
@@ -754,6 +763,7 @@ var file_streamgate_api_v1_pass_sale_proto_goTypes = []any{
 	(*TokenPrice)(nil),            // 11: streamgate.api.v1.TokenPrice
 	(*fieldmaskpb.FieldMask)(nil), // 12: google.protobuf.FieldMask
 	(*NewTokenPrice)(nil),         // 13: streamgate.api.v1.NewTokenPrice
+	(*Warning)(nil),               // 14: streamgate.api.v1.Warning
 }
 var file_streamgate_api_v1_pass_sale_proto_depIdxs = []int32{
 	8,  // 0: streamgate.api.v1.PassSale.ends_at:type_name -> google.protobuf.Timestamp
@@ -765,19 +775,20 @@ var file_streamgate_api_v1_pass_sale_proto_depIdxs = []int32{
 	0,  // 6: streamgate.api.v1.ListPassSalesResponse.token_sales:type_name -> streamgate.api.v1.PassSale
 	8,  // 7: streamgate.api.v1.SellPassesRequest.ends_at:type_name -> google.protobuf.Timestamp
 	13, // 8: streamgate.api.v1.SellPassesRequest.price:type_name -> streamgate.api.v1.NewTokenPrice
-	1,  // 9: streamgate.api.v1.PassSaleService.ListPassSales:input_type -> streamgate.api.v1.ListPassSalesRequest
-	3,  // 10: streamgate.api.v1.PassSaleService.SellPasses:input_type -> streamgate.api.v1.SellPassesRequest
-	4,  // 11: streamgate.api.v1.PassSaleService.OfferPassSale:input_type -> streamgate.api.v1.OfferPassSaleRequest
-	6,  // 12: streamgate.api.v1.PassSaleService.EndPassSale:input_type -> streamgate.api.v1.EndPassSaleRequest
-	2,  // 13: streamgate.api.v1.PassSaleService.ListPassSales:output_type -> streamgate.api.v1.ListPassSalesResponse
-	0,  // 14: streamgate.api.v1.PassSaleService.SellPasses:output_type -> streamgate.api.v1.PassSale
-	5,  // 15: streamgate.api.v1.PassSaleService.OfferPassSale:output_type -> streamgate.api.v1.OfferPassSaleResponse
-	7,  // 16: streamgate.api.v1.PassSaleService.EndPassSale:output_type -> streamgate.api.v1.EndPassSaleResponse
-	13, // [13:17] is the sub-list for method output_type
-	9,  // [9:13] is the sub-list for method input_type
-	9,  // [9:9] is the sub-list for extension type_name
-	9,  // [9:9] is the sub-list for extension extendee
-	0,  // [0:9] is the sub-list for field type_name
+	14, // 9: streamgate.api.v1.OfferPassSaleResponse.warnings:type_name -> streamgate.api.v1.Warning
+	1,  // 10: streamgate.api.v1.PassSaleService.ListPassSales:input_type -> streamgate.api.v1.ListPassSalesRequest
+	3,  // 11: streamgate.api.v1.PassSaleService.SellPasses:input_type -> streamgate.api.v1.SellPassesRequest
+	4,  // 12: streamgate.api.v1.PassSaleService.OfferPassSale:input_type -> streamgate.api.v1.OfferPassSaleRequest
+	6,  // 13: streamgate.api.v1.PassSaleService.EndPassSale:input_type -> streamgate.api.v1.EndPassSaleRequest
+	2,  // 14: streamgate.api.v1.PassSaleService.ListPassSales:output_type -> streamgate.api.v1.ListPassSalesResponse
+	0,  // 15: streamgate.api.v1.PassSaleService.SellPasses:output_type -> streamgate.api.v1.PassSale
+	5,  // 16: streamgate.api.v1.PassSaleService.OfferPassSale:output_type -> streamgate.api.v1.OfferPassSaleResponse
+	7,  // 17: streamgate.api.v1.PassSaleService.EndPassSale:output_type -> streamgate.api.v1.EndPassSaleResponse
+	14, // [14:18] is the sub-list for method output_type
+	10, // [10:14] is the sub-list for method input_type
+	10, // [10:10] is the sub-list for extension type_name
+	10, // [10:10] is the sub-list for extension extendee
+	0,  // [0:10] is the sub-list for field type_name
 }
 
 func init() { file_streamgate_api_v1_pass_sale_proto_init() }
@@ -785,6 +796,7 @@ func file_streamgate_api_v1_pass_sale_proto_init() {
 	if File_streamgate_api_v1_pass_sale_proto != nil {
 		return
 	}
+	file_streamgate_api_v1_common_proto_init()
 	file_streamgate_api_v1_options_proto_init()
 	file_streamgate_api_v1_sale_proto_init()
 	file_streamgate_api_v1_pass_sale_proto_msgTypes[0].OneofWrappers = []any{}

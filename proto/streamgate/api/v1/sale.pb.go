@@ -34,10 +34,12 @@ type Offer struct {
 	Words *string `protobuf:"bytes,2,opt,name=words,proto3,oneof" json:"words,omitempty"`
 	// Contracts that sell passes on the watch page itself.
 	Sales []*SaleRef `protobuf:"bytes,3,rep,name=sales,proto3" json:"sales,omitempty"`
-	// Only in the answer to a request that has set the offer.
+	// What viewers are not offered, and why.
 	Warnings []*Warning `protobuf:"bytes,4,rep,name=warnings,proto3" json:"warnings,omitempty"`
 	// What a video's offer has from its series or its passes: url (with the words), sales or both.
-	Inherited     []string `protobuf:"bytes,5,rep,name=inherited,proto3" json:"inherited,omitempty"`
+	Inherited []string `protobuf:"bytes,5,rep,name=inherited,proto3" json:"inherited,omitempty"`
+	// In the answer to GetOffer: every way to buy the video, as its viewers are shown them.
+	Plans         []*OfferPlan `protobuf:"bytes,6,rep,name=plans,proto3" json:"plans,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -107,6 +109,156 @@ func (x *Offer) GetInherited() []string {
 	return nil
 }
 
+func (x *Offer) GetPlans() []*OfferPlan {
+	if x != nil {
+		return x.Plans
+	}
+	return nil
+}
+
+// One way to get a pass.
+type OfferPlan struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// One of card, coin, token and link. Later releases may add others.
+	Kind  string  `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
+	Chain *uint64 `protobuf:"varint,2,opt,name=chain,proto3,oneof" json:"chain,omitempty"`
+	// The collection. Missing for the link of a video or a series.
+	Pass     *string `protobuf:"bytes,3,opt,name=pass,proto3,oneof" json:"pass,omitempty"`
+	PassName *string `protobuf:"bytes,4,opt,name=pass_name,json=passName,proto3,oneof" json:"pass_name,omitempty"`
+	// The id of a price by card, or the contract of a sale on the chain.
+	Sale *string `protobuf:"bytes,5,opt,name=sale,proto3,oneof" json:"sale,omitempty"`
+	// With its currency, such as 9.50 EUR or 0.02 ETH.
+	Price *string `protobuf:"bytes,6,opt,name=price,proto3,oneof" json:"price,omitempty"`
+	// For a membership: month or year.
+	Every *string `protobuf:"bytes,7,opt,name=every,proto3,oneof" json:"every,omitempty"`
+	// How long a pass that is paid once is valid. Missing if it does not expire.
+	LastsSeconds *int64 `protobuf:"varint,8,opt,name=lasts_seconds,json=lastsSeconds,proto3,oneof" json:"lasts_seconds,omitempty"`
+	// Where it is bought, unless that is on the video's page.
+	Url *string `protobuf:"bytes,9,opt,name=url,proto3,oneof" json:"url,omitempty"`
+	// The creator's label.
+	Words *string `protobuf:"bytes,10,opt,name=words,proto3,oneof" json:"words,omitempty"`
+	// How many videos it opens by itself, if that is known.
+	VideoCount *int32 `protobuf:"varint,11,opt,name=video_count,json=videoCount,proto3,oneof" json:"video_count,omitempty"`
+	// Whether it is known to open this video by itself.
+	Sufficient    bool `protobuf:"varint,12,opt,name=sufficient,proto3" json:"sufficient,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *OfferPlan) Reset() {
+	*x = OfferPlan{}
+	mi := &file_streamgate_api_v1_sale_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *OfferPlan) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*OfferPlan) ProtoMessage() {}
+
+func (x *OfferPlan) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_sale_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use OfferPlan.ProtoReflect.Descriptor instead.
+func (*OfferPlan) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_sale_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *OfferPlan) GetKind() string {
+	if x != nil {
+		return x.Kind
+	}
+	return ""
+}
+
+func (x *OfferPlan) GetChain() uint64 {
+	if x != nil && x.Chain != nil {
+		return *x.Chain
+	}
+	return 0
+}
+
+func (x *OfferPlan) GetPass() string {
+	if x != nil && x.Pass != nil {
+		return *x.Pass
+	}
+	return ""
+}
+
+func (x *OfferPlan) GetPassName() string {
+	if x != nil && x.PassName != nil {
+		return *x.PassName
+	}
+	return ""
+}
+
+func (x *OfferPlan) GetSale() string {
+	if x != nil && x.Sale != nil {
+		return *x.Sale
+	}
+	return ""
+}
+
+func (x *OfferPlan) GetPrice() string {
+	if x != nil && x.Price != nil {
+		return *x.Price
+	}
+	return ""
+}
+
+func (x *OfferPlan) GetEvery() string {
+	if x != nil && x.Every != nil {
+		return *x.Every
+	}
+	return ""
+}
+
+func (x *OfferPlan) GetLastsSeconds() int64 {
+	if x != nil && x.LastsSeconds != nil {
+		return *x.LastsSeconds
+	}
+	return 0
+}
+
+func (x *OfferPlan) GetUrl() string {
+	if x != nil && x.Url != nil {
+		return *x.Url
+	}
+	return ""
+}
+
+func (x *OfferPlan) GetWords() string {
+	if x != nil && x.Words != nil {
+		return *x.Words
+	}
+	return ""
+}
+
+func (x *OfferPlan) GetVideoCount() int32 {
+	if x != nil && x.VideoCount != nil {
+		return *x.VideoCount
+	}
+	return 0
+}
+
+func (x *OfferPlan) GetSufficient() bool {
+	if x != nil {
+		return x.Sufficient
+	}
+	return false
+}
+
 // A contract that sells passes.
 type SaleRef struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -118,7 +270,7 @@ type SaleRef struct {
 
 func (x *SaleRef) Reset() {
 	*x = SaleRef{}
-	mi := &file_streamgate_api_v1_sale_proto_msgTypes[1]
+	mi := &file_streamgate_api_v1_sale_proto_msgTypes[2]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -130,7 +282,7 @@ func (x *SaleRef) String() string {
 func (*SaleRef) ProtoMessage() {}
 
 func (x *SaleRef) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_sale_proto_msgTypes[1]
+	mi := &file_streamgate_api_v1_sale_proto_msgTypes[2]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -143,7 +295,7 @@ func (x *SaleRef) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SaleRef.ProtoReflect.Descriptor instead.
 func (*SaleRef) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_sale_proto_rawDescGZIP(), []int{1}
+	return file_streamgate_api_v1_sale_proto_rawDescGZIP(), []int{2}
 }
 
 func (x *SaleRef) GetChain() uint64 {
@@ -205,7 +357,7 @@ type Sale struct {
 
 func (x *Sale) Reset() {
 	*x = Sale{}
-	mi := &file_streamgate_api_v1_sale_proto_msgTypes[2]
+	mi := &file_streamgate_api_v1_sale_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -217,7 +369,7 @@ func (x *Sale) String() string {
 func (*Sale) ProtoMessage() {}
 
 func (x *Sale) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_sale_proto_msgTypes[2]
+	mi := &file_streamgate_api_v1_sale_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -230,7 +382,7 @@ func (x *Sale) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sale.ProtoReflect.Descriptor instead.
 func (*Sale) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_sale_proto_rawDescGZIP(), []int{2}
+	return file_streamgate_api_v1_sale_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *Sale) GetChain() uint64 {
@@ -401,7 +553,7 @@ type TokenPrice struct {
 
 func (x *TokenPrice) Reset() {
 	*x = TokenPrice{}
-	mi := &file_streamgate_api_v1_sale_proto_msgTypes[3]
+	mi := &file_streamgate_api_v1_sale_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -413,7 +565,7 @@ func (x *TokenPrice) String() string {
 func (*TokenPrice) ProtoMessage() {}
 
 func (x *TokenPrice) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_sale_proto_msgTypes[3]
+	mi := &file_streamgate_api_v1_sale_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -426,7 +578,7 @@ func (x *TokenPrice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TokenPrice.ProtoReflect.Descriptor instead.
 func (*TokenPrice) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_sale_proto_rawDescGZIP(), []int{3}
+	return file_streamgate_api_v1_sale_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *TokenPrice) GetAmount() string {
@@ -472,7 +624,7 @@ type NewTokenPrice struct {
 
 func (x *NewTokenPrice) Reset() {
 	*x = NewTokenPrice{}
-	mi := &file_streamgate_api_v1_sale_proto_msgTypes[4]
+	mi := &file_streamgate_api_v1_sale_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -484,7 +636,7 @@ func (x *NewTokenPrice) String() string {
 func (*NewTokenPrice) ProtoMessage() {}
 
 func (x *NewTokenPrice) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_sale_proto_msgTypes[4]
+	mi := &file_streamgate_api_v1_sale_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -497,7 +649,7 @@ func (x *NewTokenPrice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NewTokenPrice.ProtoReflect.Descriptor instead.
 func (*NewTokenPrice) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_sale_proto_rawDescGZIP(), []int{4}
+	return file_streamgate_api_v1_sale_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *NewTokenPrice) GetAmount() string {
@@ -543,7 +695,7 @@ type Transaction struct {
 
 func (x *Transaction) Reset() {
 	*x = Transaction{}
-	mi := &file_streamgate_api_v1_sale_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_sale_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -555,7 +707,7 @@ func (x *Transaction) String() string {
 func (*Transaction) ProtoMessage() {}
 
 func (x *Transaction) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_sale_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_sale_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -568,7 +720,7 @@ func (x *Transaction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transaction.ProtoReflect.Descriptor instead.
 func (*Transaction) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_sale_proto_rawDescGZIP(), []int{5}
+	return file_streamgate_api_v1_sale_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Transaction) GetChain() uint64 {
@@ -609,7 +761,7 @@ type GetOfferRequest struct {
 
 func (x *GetOfferRequest) Reset() {
 	*x = GetOfferRequest{}
-	mi := &file_streamgate_api_v1_sale_proto_msgTypes[6]
+	mi := &file_streamgate_api_v1_sale_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -621,7 +773,7 @@ func (x *GetOfferRequest) String() string {
 func (*GetOfferRequest) ProtoMessage() {}
 
 func (x *GetOfferRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_sale_proto_msgTypes[6]
+	mi := &file_streamgate_api_v1_sale_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -634,7 +786,7 @@ func (x *GetOfferRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetOfferRequest.ProtoReflect.Descriptor instead.
 func (*GetOfferRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_sale_proto_rawDescGZIP(), []int{6}
+	return file_streamgate_api_v1_sale_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *GetOfferRequest) GetVideo() string {
@@ -661,7 +813,7 @@ type SetOfferRequest struct {
 
 func (x *SetOfferRequest) Reset() {
 	*x = SetOfferRequest{}
-	mi := &file_streamgate_api_v1_sale_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_sale_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -673,7 +825,7 @@ func (x *SetOfferRequest) String() string {
 func (*SetOfferRequest) ProtoMessage() {}
 
 func (x *SetOfferRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_sale_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_sale_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -686,7 +838,7 @@ func (x *SetOfferRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetOfferRequest.ProtoReflect.Descriptor instead.
 func (*SetOfferRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_sale_proto_rawDescGZIP(), []int{7}
+	return file_streamgate_api_v1_sale_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *SetOfferRequest) GetVideo() string {
@@ -712,7 +864,7 @@ type DeleteOfferRequest struct {
 
 func (x *DeleteOfferRequest) Reset() {
 	*x = DeleteOfferRequest{}
-	mi := &file_streamgate_api_v1_sale_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_sale_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -724,7 +876,7 @@ func (x *DeleteOfferRequest) String() string {
 func (*DeleteOfferRequest) ProtoMessage() {}
 
 func (x *DeleteOfferRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_sale_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_sale_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -737,7 +889,7 @@ func (x *DeleteOfferRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteOfferRequest.ProtoReflect.Descriptor instead.
 func (*DeleteOfferRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_sale_proto_rawDescGZIP(), []int{8}
+	return file_streamgate_api_v1_sale_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *DeleteOfferRequest) GetVideo() string {
@@ -773,7 +925,7 @@ type PrepareSaleRequest struct {
 
 func (x *PrepareSaleRequest) Reset() {
 	*x = PrepareSaleRequest{}
-	mi := &file_streamgate_api_v1_sale_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_sale_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -785,7 +937,7 @@ func (x *PrepareSaleRequest) String() string {
 func (*PrepareSaleRequest) ProtoMessage() {}
 
 func (x *PrepareSaleRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_sale_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_sale_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -798,7 +950,7 @@ func (x *PrepareSaleRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrepareSaleRequest.ProtoReflect.Descriptor instead.
 func (*PrepareSaleRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_sale_proto_rawDescGZIP(), []int{9}
+	return file_streamgate_api_v1_sale_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *PrepareSaleRequest) GetChain() uint64 {
@@ -883,7 +1035,7 @@ type PreparedSale struct {
 
 func (x *PreparedSale) Reset() {
 	*x = PreparedSale{}
-	mi := &file_streamgate_api_v1_sale_proto_msgTypes[10]
+	mi := &file_streamgate_api_v1_sale_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -895,7 +1047,7 @@ func (x *PreparedSale) String() string {
 func (*PreparedSale) ProtoMessage() {}
 
 func (x *PreparedSale) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_sale_proto_msgTypes[10]
+	mi := &file_streamgate_api_v1_sale_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -908,7 +1060,7 @@ func (x *PreparedSale) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PreparedSale.ProtoReflect.Descriptor instead.
 func (*PreparedSale) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_sale_proto_rawDescGZIP(), []int{10}
+	return file_streamgate_api_v1_sale_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *PreparedSale) GetChain() uint64 {
@@ -945,7 +1097,7 @@ type GetSaleRequest struct {
 
 func (x *GetSaleRequest) Reset() {
 	*x = GetSaleRequest{}
-	mi := &file_streamgate_api_v1_sale_proto_msgTypes[11]
+	mi := &file_streamgate_api_v1_sale_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -957,7 +1109,7 @@ func (x *GetSaleRequest) String() string {
 func (*GetSaleRequest) ProtoMessage() {}
 
 func (x *GetSaleRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_sale_proto_msgTypes[11]
+	mi := &file_streamgate_api_v1_sale_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -970,7 +1122,7 @@ func (x *GetSaleRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetSaleRequest.ProtoReflect.Descriptor instead.
 func (*GetSaleRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_sale_proto_rawDescGZIP(), []int{11}
+	return file_streamgate_api_v1_sale_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *GetSaleRequest) GetContract() string {
@@ -1013,7 +1165,7 @@ type Sale_Actions struct {
 
 func (x *Sale_Actions) Reset() {
 	*x = Sale_Actions{}
-	mi := &file_streamgate_api_v1_sale_proto_msgTypes[12]
+	mi := &file_streamgate_api_v1_sale_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1025,7 +1177,7 @@ func (x *Sale_Actions) String() string {
 func (*Sale_Actions) ProtoMessage() {}
 
 func (x *Sale_Actions) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_sale_proto_msgTypes[12]
+	mi := &file_streamgate_api_v1_sale_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1038,7 +1190,7 @@ func (x *Sale_Actions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sale_Actions.ProtoReflect.Descriptor instead.
 func (*Sale_Actions) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_sale_proto_rawDescGZIP(), []int{2, 0}
+	return file_streamgate_api_v1_sale_proto_rawDescGZIP(), []int{3, 0}
 }
 
 func (x *Sale_Actions) GetEnd() *Transaction {
@@ -1059,7 +1211,7 @@ var File_streamgate_api_v1_sale_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_sale_proto_rawDesc = "" +
 	"\n" +
-	"\x1cstreamgate/api/v1/sale.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1fstreamgate/api/v1/options.proto\"\x8c\x02\n" +
+	"\x1cstreamgate/api/v1/sale.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xcc\x02\n" +
 	"\x05Offer\x12#\n" +
 	"\x03url\x18\x01 \x01(\tB\f\x8a\xe7\x18\b\x1a\x03uri@\xd0\x0fH\x00R\x03url\x88\x01\x01\x12\"\n" +
 	"\x05words\x18\x02 \x01(\tB\a\x8a\xe7\x18\x03@\xc8\x01H\x01R\x05words\x88\x01\x01\x12:\n" +
@@ -1067,9 +1219,40 @@ const file_streamgate_api_v1_sale_proto_rawDesc = "" +
 	"\bwarnings\x18\x04 \x03(\v2\x1a.streamgate.api.v1.WarningB\n" +
 	"\xe2A\x01\x03\x8a\xe7\x18\x02h\x01R\bwarnings\x12(\n" +
 	"\tinherited\x18\x05 \x03(\tB\n" +
-	"\xe2A\x01\x03\x8a\xe7\x18\x02h\x01R\tinheritedB\x06\n" +
+	"\xe2A\x01\x03\x8a\xe7\x18\x02h\x01R\tinherited\x12>\n" +
+	"\x05plans\x18\x06 \x03(\v2\x1c.streamgate.api.v1.OfferPlanB\n" +
+	"\xe2A\x01\x03\x8a\xe7\x18\x02h\x01R\x05plansB\x06\n" +
 	"\x04_urlB\b\n" +
-	"\x06_words\"J\n" +
+	"\x06_words\"\xe7\x03\n" +
+	"\tOfferPlan\x12\x12\n" +
+	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x19\n" +
+	"\x05chain\x18\x02 \x01(\x04H\x00R\x05chain\x88\x01\x01\x12&\n" +
+	"\x04pass\x18\x03 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aAddressH\x01R\x04pass\x88\x01\x01\x12 \n" +
+	"\tpass_name\x18\x04 \x01(\tH\x02R\bpassName\x88\x01\x01\x12\x17\n" +
+	"\x04sale\x18\x05 \x01(\tH\x03R\x04sale\x88\x01\x01\x12\x19\n" +
+	"\x05price\x18\x06 \x01(\tH\x04R\x05price\x88\x01\x01\x12\x19\n" +
+	"\x05every\x18\a \x01(\tH\x05R\x05every\x88\x01\x01\x12(\n" +
+	"\rlasts_seconds\x18\b \x01(\x03H\x06R\flastsSeconds\x88\x01\x01\x12\x15\n" +
+	"\x03url\x18\t \x01(\tH\aR\x03url\x88\x01\x01\x12\x19\n" +
+	"\x05words\x18\n" +
+	" \x01(\tH\bR\x05words\x88\x01\x01\x12$\n" +
+	"\vvideo_count\x18\v \x01(\x05H\tR\n" +
+	"videoCount\x88\x01\x01\x12\x1e\n" +
+	"\n" +
+	"sufficient\x18\f \x01(\bR\n" +
+	"sufficientB\b\n" +
+	"\x06_chainB\a\n" +
+	"\x05_passB\f\n" +
+	"\n" +
+	"_pass_nameB\a\n" +
+	"\x05_saleB\b\n" +
+	"\x06_priceB\b\n" +
+	"\x06_everyB\x10\n" +
+	"\x0e_lasts_secondsB\x06\n" +
+	"\x04_urlB\b\n" +
+	"\x06_wordsB\x0e\n" +
+	"\f_video_count\"J\n" +
 	"\aSaleRef\x12\x14\n" +
 	"\x05chain\x18\x01 \x01(\x04R\x05chain\x12)\n" +
 	"\bcontract\x18\x02 \x01(\tB\r\x8a\xe7\x18\t\n" +
@@ -1201,55 +1384,57 @@ func file_streamgate_api_v1_sale_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_sale_proto_rawDescData
 }
 
-var file_streamgate_api_v1_sale_proto_msgTypes = make([]protoimpl.MessageInfo, 13)
+var file_streamgate_api_v1_sale_proto_msgTypes = make([]protoimpl.MessageInfo, 14)
 var file_streamgate_api_v1_sale_proto_goTypes = []any{
 	(*Offer)(nil),                 // 0: streamgate.api.v1.Offer
-	(*SaleRef)(nil),               // 1: streamgate.api.v1.SaleRef
-	(*Sale)(nil),                  // 2: streamgate.api.v1.Sale
-	(*TokenPrice)(nil),            // 3: streamgate.api.v1.TokenPrice
-	(*NewTokenPrice)(nil),         // 4: streamgate.api.v1.NewTokenPrice
-	(*Transaction)(nil),           // 5: streamgate.api.v1.Transaction
-	(*GetOfferRequest)(nil),       // 6: streamgate.api.v1.GetOfferRequest
-	(*SetOfferRequest)(nil),       // 7: streamgate.api.v1.SetOfferRequest
-	(*DeleteOfferRequest)(nil),    // 8: streamgate.api.v1.DeleteOfferRequest
-	(*PrepareSaleRequest)(nil),    // 9: streamgate.api.v1.PrepareSaleRequest
-	(*PreparedSale)(nil),          // 10: streamgate.api.v1.PreparedSale
-	(*GetSaleRequest)(nil),        // 11: streamgate.api.v1.GetSaleRequest
-	(*Sale_Actions)(nil),          // 12: streamgate.api.v1.Sale.Actions
-	(*Warning)(nil),               // 13: streamgate.api.v1.Warning
-	(*timestamppb.Timestamp)(nil), // 14: google.protobuf.Timestamp
-	(*fieldmaskpb.FieldMask)(nil), // 15: google.protobuf.FieldMask
-	(*emptypb.Empty)(nil),         // 16: google.protobuf.Empty
+	(*OfferPlan)(nil),             // 1: streamgate.api.v1.OfferPlan
+	(*SaleRef)(nil),               // 2: streamgate.api.v1.SaleRef
+	(*Sale)(nil),                  // 3: streamgate.api.v1.Sale
+	(*TokenPrice)(nil),            // 4: streamgate.api.v1.TokenPrice
+	(*NewTokenPrice)(nil),         // 5: streamgate.api.v1.NewTokenPrice
+	(*Transaction)(nil),           // 6: streamgate.api.v1.Transaction
+	(*GetOfferRequest)(nil),       // 7: streamgate.api.v1.GetOfferRequest
+	(*SetOfferRequest)(nil),       // 8: streamgate.api.v1.SetOfferRequest
+	(*DeleteOfferRequest)(nil),    // 9: streamgate.api.v1.DeleteOfferRequest
+	(*PrepareSaleRequest)(nil),    // 10: streamgate.api.v1.PrepareSaleRequest
+	(*PreparedSale)(nil),          // 11: streamgate.api.v1.PreparedSale
+	(*GetSaleRequest)(nil),        // 12: streamgate.api.v1.GetSaleRequest
+	(*Sale_Actions)(nil),          // 13: streamgate.api.v1.Sale.Actions
+	(*Warning)(nil),               // 14: streamgate.api.v1.Warning
+	(*timestamppb.Timestamp)(nil), // 15: google.protobuf.Timestamp
+	(*fieldmaskpb.FieldMask)(nil), // 16: google.protobuf.FieldMask
+	(*emptypb.Empty)(nil),         // 17: google.protobuf.Empty
 }
 var file_streamgate_api_v1_sale_proto_depIdxs = []int32{
-	1,  // 0: streamgate.api.v1.Offer.sales:type_name -> streamgate.api.v1.SaleRef
-	13, // 1: streamgate.api.v1.Offer.warnings:type_name -> streamgate.api.v1.Warning
-	14, // 2: streamgate.api.v1.Sale.ends_at:type_name -> google.protobuf.Timestamp
-	12, // 3: streamgate.api.v1.Sale.transactions:type_name -> streamgate.api.v1.Sale.Actions
-	3,  // 4: streamgate.api.v1.Sale.price:type_name -> streamgate.api.v1.TokenPrice
-	15, // 5: streamgate.api.v1.GetOfferRequest.fields:type_name -> google.protobuf.FieldMask
-	0,  // 6: streamgate.api.v1.SetOfferRequest.offer:type_name -> streamgate.api.v1.Offer
-	14, // 7: streamgate.api.v1.PrepareSaleRequest.ends_at:type_name -> google.protobuf.Timestamp
-	4,  // 8: streamgate.api.v1.PrepareSaleRequest.price:type_name -> streamgate.api.v1.NewTokenPrice
-	5,  // 9: streamgate.api.v1.PreparedSale.transactions:type_name -> streamgate.api.v1.Transaction
-	15, // 10: streamgate.api.v1.GetSaleRequest.fields:type_name -> google.protobuf.FieldMask
-	5,  // 11: streamgate.api.v1.Sale.Actions.end:type_name -> streamgate.api.v1.Transaction
-	5,  // 12: streamgate.api.v1.Sale.Actions.collect:type_name -> streamgate.api.v1.Transaction
-	6,  // 13: streamgate.api.v1.SaleService.GetOffer:input_type -> streamgate.api.v1.GetOfferRequest
-	7,  // 14: streamgate.api.v1.SaleService.SetOffer:input_type -> streamgate.api.v1.SetOfferRequest
-	8,  // 15: streamgate.api.v1.SaleService.DeleteOffer:input_type -> streamgate.api.v1.DeleteOfferRequest
-	9,  // 16: streamgate.api.v1.SaleService.PrepareSale:input_type -> streamgate.api.v1.PrepareSaleRequest
-	11, // 17: streamgate.api.v1.SaleService.GetSale:input_type -> streamgate.api.v1.GetSaleRequest
-	0,  // 18: streamgate.api.v1.SaleService.GetOffer:output_type -> streamgate.api.v1.Offer
-	0,  // 19: streamgate.api.v1.SaleService.SetOffer:output_type -> streamgate.api.v1.Offer
-	16, // 20: streamgate.api.v1.SaleService.DeleteOffer:output_type -> google.protobuf.Empty
-	10, // 21: streamgate.api.v1.SaleService.PrepareSale:output_type -> streamgate.api.v1.PreparedSale
-	2,  // 22: streamgate.api.v1.SaleService.GetSale:output_type -> streamgate.api.v1.Sale
-	18, // [18:23] is the sub-list for method output_type
-	13, // [13:18] is the sub-list for method input_type
-	13, // [13:13] is the sub-list for extension type_name
-	13, // [13:13] is the sub-list for extension extendee
-	0,  // [0:13] is the sub-list for field type_name
+	2,  // 0: streamgate.api.v1.Offer.sales:type_name -> streamgate.api.v1.SaleRef
+	14, // 1: streamgate.api.v1.Offer.warnings:type_name -> streamgate.api.v1.Warning
+	1,  // 2: streamgate.api.v1.Offer.plans:type_name -> streamgate.api.v1.OfferPlan
+	15, // 3: streamgate.api.v1.Sale.ends_at:type_name -> google.protobuf.Timestamp
+	13, // 4: streamgate.api.v1.Sale.transactions:type_name -> streamgate.api.v1.Sale.Actions
+	4,  // 5: streamgate.api.v1.Sale.price:type_name -> streamgate.api.v1.TokenPrice
+	16, // 6: streamgate.api.v1.GetOfferRequest.fields:type_name -> google.protobuf.FieldMask
+	0,  // 7: streamgate.api.v1.SetOfferRequest.offer:type_name -> streamgate.api.v1.Offer
+	15, // 8: streamgate.api.v1.PrepareSaleRequest.ends_at:type_name -> google.protobuf.Timestamp
+	5,  // 9: streamgate.api.v1.PrepareSaleRequest.price:type_name -> streamgate.api.v1.NewTokenPrice
+	6,  // 10: streamgate.api.v1.PreparedSale.transactions:type_name -> streamgate.api.v1.Transaction
+	16, // 11: streamgate.api.v1.GetSaleRequest.fields:type_name -> google.protobuf.FieldMask
+	6,  // 12: streamgate.api.v1.Sale.Actions.end:type_name -> streamgate.api.v1.Transaction
+	6,  // 13: streamgate.api.v1.Sale.Actions.collect:type_name -> streamgate.api.v1.Transaction
+	7,  // 14: streamgate.api.v1.SaleService.GetOffer:input_type -> streamgate.api.v1.GetOfferRequest
+	8,  // 15: streamgate.api.v1.SaleService.SetOffer:input_type -> streamgate.api.v1.SetOfferRequest
+	9,  // 16: streamgate.api.v1.SaleService.DeleteOffer:input_type -> streamgate.api.v1.DeleteOfferRequest
+	10, // 17: streamgate.api.v1.SaleService.PrepareSale:input_type -> streamgate.api.v1.PrepareSaleRequest
+	12, // 18: streamgate.api.v1.SaleService.GetSale:input_type -> streamgate.api.v1.GetSaleRequest
+	0,  // 19: streamgate.api.v1.SaleService.GetOffer:output_type -> streamgate.api.v1.Offer
+	0,  // 20: streamgate.api.v1.SaleService.SetOffer:output_type -> streamgate.api.v1.Offer
+	17, // 21: streamgate.api.v1.SaleService.DeleteOffer:output_type -> google.protobuf.Empty
+	11, // 22: streamgate.api.v1.SaleService.PrepareSale:output_type -> streamgate.api.v1.PreparedSale
+	3,  // 23: streamgate.api.v1.SaleService.GetSale:output_type -> streamgate.api.v1.Sale
+	19, // [19:24] is the sub-list for method output_type
+	14, // [14:19] is the sub-list for method input_type
+	14, // [14:14] is the sub-list for extension type_name
+	14, // [14:14] is the sub-list for extension extendee
+	0,  // [0:14] is the sub-list for field type_name
 }
 
 func init() { file_streamgate_api_v1_sale_proto_init() }
@@ -1260,15 +1445,16 @@ func file_streamgate_api_v1_sale_proto_init() {
 	file_streamgate_api_v1_common_proto_init()
 	file_streamgate_api_v1_options_proto_init()
 	file_streamgate_api_v1_sale_proto_msgTypes[0].OneofWrappers = []any{}
-	file_streamgate_api_v1_sale_proto_msgTypes[2].OneofWrappers = []any{}
-	file_streamgate_api_v1_sale_proto_msgTypes[4].OneofWrappers = []any{}
+	file_streamgate_api_v1_sale_proto_msgTypes[1].OneofWrappers = []any{}
+	file_streamgate_api_v1_sale_proto_msgTypes[3].OneofWrappers = []any{}
+	file_streamgate_api_v1_sale_proto_msgTypes[5].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_sale_proto_rawDesc), len(file_streamgate_api_v1_sale_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   13,
+			NumMessages:   14,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -171,7 +171,7 @@ const askTimeout = 3_000;
 export async function request(method: string, url: string, headers: Record<string, string> = {}, body?: string, within = callTimeout): Promise<Response> {
   // These are often refused, which browsers would log as an error. At another origin, the header would cost a preflight.
   // In a sandbox, window.origin is opaque, and our own edge is another origin too.
-  const quiet = /^\/(demo\/|v1\/videos:opened|v1\/library|v1\/videos\/[^/]+\/sessions)/.test(url.replace(window.origin, ''));
+  const quiet = /^\/(demo\/|v1\/videos:opened|v1\/library|v1\/videos\/[^/]+\/s(ession|ale)s)/.test(url.replace(window.origin, ''));
   const resp = await fetch(url, { method, headers: quiet ? { ...headers, 'Suppress-Status': '1' } : headers, body: body ?? null, credentials: 'same-origin', cache: 'no-store', signal: AbortSignal.timeout(within) });
   const status = Number(resp.headers.get('Suppressed-Status'));
   return status ? new Response(await resp.text(), { status, headers: resp.headers }) : resp;
@@ -202,7 +202,7 @@ export class Api {
     video = '',
   ) {
     this.account = options.account ?? new Account();
-    this.site = options.site ? `?site=${encodeURIComponent(options.site)}` : '';
+    this.site = options.site ? `site=${encodeURIComponent(options.site)}` : '';
     this.backend = options.backend ?? '';
     this.about = options.foreign ? `?video=${encodeURIComponent(video)}` : '';
   }
@@ -223,9 +223,9 @@ export class Api {
   }
 
   /** The path that opens sessions. */
-  sessions(video: string): string {
-    const early = this.early ? `${this.site ? '&' : '?'}early=${this.early}` : '';
-    return this.backend || `/v1/videos/${encodeURIComponent(video)}/sessions${this.site}${early}`;
+  sessions(video: string, parameter = ''): string {
+    const query = [this.site, this.early && `early=${this.early}`, parameter].filter(Boolean).join('&');
+    return this.backend || `/v1/videos/${encodeURIComponent(video)}/sessions${query && '?'}${query}`;
   }
 
   /** For an announced video: whether requests open a session that waits, or only ask what the gate will decide. */
@@ -312,8 +312,8 @@ export class Api {
   }
 
   /** Opens a session. Without a token, the login cookie is used. If the edge is full, opens it at another one. */
-  async open(video: string, begun?: Promise<Response>): Promise<Opened> {
-    const path = this.sessions(video);
+  async open(video: string, begun?: Promise<Response>, parameter = ''): Promise<Opened> {
+    const path = this.sessions(video, parameter);
     try {
       const opened = await read<Opened>(await (begun ?? this.send('POST', path)));
       if (this.account.token && opened.login) this.account.token = opened.login.token;
@@ -331,8 +331,7 @@ export class Api {
 
   /** Opens a session as soon as the gate admits the wallet. Fails with the latest refusal if that takes too long. */
   async openWhenAdmitted(video: string): Promise<Opened> {
-    const path = this.sessions(video);
-    return this.call('POST', this.backend || `${path}${path.includes('?') ? '&' : '?'}wait=20`, undefined, waitTimeout);
+    return this.call('POST', this.sessions(video, 'wait=20'), undefined, waitTimeout);
   }
 
   /** The state of a session. The URL of its events carries the ticket. */

@@ -56,10 +56,34 @@ export interface PublicSale {
   passkey_url?: string;
 }
 
-/** Where anybody gets a pass. */
-export interface Offer extends SaleLists<PublicSale> {
+/** One way to get a pass. */
+export interface Plan {
+  kind: 'card' | 'coin' | 'token' | 'link';
+  chain?: number;
+  pass?: string;
+  pass_name?: string;
+  /** The id of a price by card, or the contract of a sale on the chain. */
+  sale?: string;
+  price?: string;
+  every?: 'month' | 'year';
+  lasts_seconds?: number;
+  /** Where it is bought, unless that is on a video's page. */
+  url?: string;
+  words?: string;
+  video_count?: number;
+  sufficient: boolean;
+}
+
+export interface PlanList {
+  plans?: Plan[];
+  /** Why sales on the chain may be missing. */
+  missing_prices?: 'reading' | 'unreadable';
+  /** The first link of the plans. Older edges send no plans. */
   link?: { url: string; host: string; words?: string };
 }
+
+/** Where anybody gets a pass. */
+export type Offer = SaleLists<PublicSale> & PlanList;
 
 /** A sale, and how this wallet gets a pass from it. */
 export interface SaleOffer extends PublicSale {
@@ -79,13 +103,14 @@ export interface SaleOffer extends PublicSale {
 }
 
 /** What the server says about a refusal by the gate. */
-export interface Refusal extends SaleLists<SaleOffer> {
+export interface Refusal extends SaleLists<SaleOffer>, PlanList {
   rule?: string; // that failed; `site` if the video may not be shown here
   wallet?: string;
   block_number?: number;
   pending?: boolean;
   rules?: Requirement[];
-  link?: Offer['link'];
+  /** Rules or sales were not read in time. */
+  partial?: boolean;
 }
 
 export interface ClaimStatus {

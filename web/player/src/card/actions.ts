@@ -1,43 +1,51 @@
 // What a viewer who was refused or cut off can do: get a free pass or one for sale, visit the creator's page, or use
 // another account.
-import type { Offer, PublicSale, Refusal, SaleOffer } from '../api/api';
+import type { Plan, PublicSale, Refusal, SaleLists } from '../api/api';
 import type { Choice } from '../ui/choice';
 import { words } from '../api/errors';
 import { t } from '../lang';
-import { linkFrom, linkWords, openSales, salesOf, saleWords } from '../pass/offertexts';
+import { salesOf, saleWords } from '../pass/offertexts';
+import { planLinks, plansOf, planWords, withCaveat } from '../pass/plans';
 import type { Parts } from '../parts';
 import { takeWish } from '../shop/wish';
 import { WalletError } from '../signin/walleterror';
 import { freePasses } from '../signin/ways';
-
-/** The link to the creator's page, if there is one. */
-export function linkAction(p: Parts, link: Offer['link']): Choice[] {
-  return link ? [{ label: linkWords(link), action: 'offer', href: linkFrom(p.id, link), newTab: true, run: () => undefined }] : [];
-}
+import { offerAfter } from './prices';
 
 /** The ways to a pass after a refusal, the most direct one first. */
 export function passActions(p: Parts, refusal = p.store.now.refusal ?? {}): Choice[] {
-  const { link } = refusal;
-  const sales = salesOf(refusal);
-  if (p.login.usesPasskey) return [...freePasses(p, (s) => hasPassLeft(refusal, s)), ...linkAction(p, link)]; // it cannot buy
-  if (!sales) return [...undescribedSales(p), ...linkAction(p, link)];
-  const open = sales.filter((s) => s.open).map((s, i) => {
-    const choice = { label: saleWords(s), action: i ? `get-pass:${i}` : 'get-pass' };
-    const isFrame = !!p.host.signIn; // wallets do not work there
-    return isFrame ? onWatchPage(p, choice) : { ...choice, run: () => void getPass(p, s) };
+  const offer = offerAfter(p, refusal);
+  // A former member is first offered the pass that has ended.
+  const hasEnded = (plan: Plan): number => Number(!!refusal.rules?.some((r) => r.ended_at && r.contract === plan.pass));
+  const plans = [...plansOf(offer)].sort((a, b) => hasEnded(b) - hasEnded(a));
+  const links = planLinks({ plans }, 'offer', p.id);
+  if (p.login.usesPasskey) return [...freePasses(p, (s) => hasPassLeft(refusal, s)), ...links]; // it cannot buy on the chain
+
+  let sales = 0;
+  return plans.flatMap((plan) => {
+    if (plan.url) return links.splice(0, 1);
+
+    const sale = saleOf(plan, refusal) ?? saleOf(plan, p.about.facts?.offer);
+    if (sale && !sale.open) return [];
+    const label = sale ? withCaveat(saleWords(sale), offer, sale) : planWords(plan, plans);
+    const choice = { label, action: sales ? `get-pass:${sales}` : 'get-pass' };
+    sales++;
+    const hasNoWallet = p.host.signIn || p.host.backend; // in a frame, or signed in at a site
+    return hasNoWallet ? onWatchPage(p, choice) : { ...choice, run: () => void getPass(p, plan) };
   });
-  return [...open, ...linkAction(p, link)];
 }
+
+const saleOf = <T extends PublicSale>(plan: Plan, lists: SaleLists<T> | undefined): T | undefined =>
+  salesOf(lists)?.find((s) => s.chain === plan.chain && s.contract === plan.sale);
 
 /** Goes on with a purchase that the viewer has begun on another of our pages, once a refusal has the sale. */
 export function continuePurchase(p: Parts): void {
   const { phase, refusal } = p.store.now;
-  const sales = salesOf(refusal);
-  if (phase !== 'denied' || !refusal || !sales) return;
+  if (phase !== 'denied' || !refusal || refusal.missing_prices) return;
   const wish = takeWish(p.id);
-  const sale = sales.find((s) => s.open && s.contract === wish);
+  const plan = wish && plansOf(refusal).find((one) => one.sale === wish);
   // A pending pass is bought already, and only lacks its confirmations.
-  if (sale && !refusal.pending && !p.login.usesPasskey) void getPass(p, sale);
+  if (plan && !refusal.pending && !p.login.usesPasskey) void getPass(p, plan);
 }
 
 /** Whether a free sale has a pass for a refused passkey. It may hold one already, such as a trial that has ended. */
@@ -54,17 +62,6 @@ const onWatchPage = (p: Parts, choice: Pick<Choice, 'label' | 'action'>): Choice
   run: () => undefined,
 });
 
-/**
- * The ways to the sales that a refusal leaves out. A site's backend never describes sales, so its viewers buy on the
- * watch page. An edge leaves them out if the chain was slow, and is asked again.
- */
-function undescribedSales(p: Parts): Choice[] {
-  return openSales(p.about.facts?.offer).map((s, i) => {
-    const choice = { label: saleWords(s), action: i ? `find-sale:${i}` : 'find-sale' };
-    return p.host.backend ? onWatchPage(p, choice) : { ...choice, run: () => void p.session.open(false) };
-  });
-}
-
 /** The video starts by itself when a pass arrives. Checking again helps if the server could not wait for that. */
 export const checkAgain = (p: Parts): Choice => ({ label: 'Check again', action: 'check-again', run: () => void p.session.open(false) });
 
@@ -76,23 +73,24 @@ export function cutOffActions(p: Parts, isOnSale: boolean): Choice[] {
     then();
   };
   const sale = { label: 'Get another pass', action: 'another-pass', run: leave(() => p.session.open(false)) }; // the refusal has the sale for this wallet
-  const [pass] = isOnSale ? [sale] : linkAction(p, offer?.link);
+  const [pass, ...others] = isOnSale ? [sale] : planLinks(offer, 'offer', p.id);
   const account = { label: 'Try another account', action: 'another-account', run: leave(() => p.store.send({ type: 'signed-out' })) };
-  if (pass) return [{ ...pass, main: true }, account];
+  if (pass) return [{ ...pass, main: true }, ...others, account];
   return [{ ...account, main: !p.store.now.endsAt }]; // a member waits for a renewal instead
 }
 
 /** Gets a pass with the viewer's wallet. The session opens by itself when the pass has arrived. */
-async function getPass(p: Parts, sale: SaleOffer): Promise<void> {
+async function getPass(p: Parts, plan: Plan): Promise<void> {
   p.store.send({ type: 'claiming', wallet: t('your wallet') }); // at once, so that a second press cannot buy a second pass
-  let failureText: (e: unknown, sale: SaleOffer) => string = words;
+  let explain: (e: unknown) => string = words;
   try {
-    const { buy, failureText: ofPurchase } = await import('../pass/buy'); // few viewers need it
-    failureText = ofPurchase;
-    await buy(p, sale, p.store.now.refusal?.wallet ?? '');
+    const { buy, failureText, readSale } = await import('../pass/buy'); // few viewers need it
+    const sale = await readSale(p, plan, saleOf(plan, p.store.now.refusal));
+    explain = (e) => failureText(e, sale);
+    if (p.store.now.phase === 'claiming') await buy(p, sale, p.store.now.refusal?.wallet ?? '');
   } catch (e) {
     if (!['denied', 'claiming'].includes(p.store.now.phase)) return; // the pass has arrived, or the viewer has moved on
-    p.store.send({ type: 'not-claimed', detail: failureText(e, sale), cause: e instanceof WalletError ? e.message : '' });
+    p.store.send({ type: 'not-claimed', detail: explain(e), cause: e instanceof WalletError ? e.message : '' });
     p.login.offer();
   }
 }

@@ -10,6 +10,9 @@ import { passActions } from './actions';
 const attempts = 4;
 const askEvery = 1_500; // ms
 
+/** Stands in for a refusal, so that the video's facts decide. */
+const unread: Refusal = { missing_prices: 'reading' };
+
 export class BuyAgain {
   private cutOff: { refusal?: Refusal } | undefined; // the present one
 
@@ -26,8 +29,8 @@ export class BuyAgain {
     // A new rule cuts off a whole audience, which must not ask at once. A site's backend tells of no sales.
     const asks = store.now.reason !== gateChanged && !host.backend;
     if (asks && !this.cutOff) void this.ask();
-    const refusal = asks ? this.cutOff?.refusal : {};
-    return !!refusal && passActions(this.parts, refusal).some((c) => c.action !== 'offer');
+    const refusal = asks ? this.cutOff?.refusal : unread;
+    return !!refusal && passActions(this.parts, refusal).some((c) => !c.action.startsWith('offer'));
   }
 
   private async ask(): Promise<void> {
@@ -38,7 +41,7 @@ export class BuyAgain {
       await new Promise((done) => setTimeout(done, askEvery));
       if (this.cutOff === cutOff) refusal = await freshRefusal(this.parts);
     }
-    cutOff.refusal = refusal ?? {}; // without one, the video's facts decide
+    cutOff.refusal = refusal ?? unread;
     this.parts.screen.draw();
   }
 }

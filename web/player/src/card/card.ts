@@ -11,6 +11,9 @@ import { proofRows, rowsOf, saveAction } from './proof';
 import { checkAgain, continuePurchase, cutOffActions, passActions } from './actions';
 import { BuyAgain } from './buyagain';
 import { Mending } from './mending';
+import { offerAfter, Prices } from './prices';
+import { missingText } from '../pass/plans';
+import { together } from '../text/words';
 import { endOf, withListRule } from './refusaltexts';
 import { requirements } from './requirements';
 import { audienceText } from '../pass/rule';
@@ -30,6 +33,7 @@ export class Card {
   private readonly panels: Panels | undefined;
   private readonly buyAgain: BuyAgain;
   private readonly mending: Mending;
+  private readonly prices: Prices;
   private readonly trailer: TrailerOffer;
   private at: number; // where the video is, or stopped
 
@@ -48,6 +52,7 @@ export class Card {
     if (watchPage && !isTV()) this.panels = new Panels();
     this.buyAgain = new BuyAgain(parts);
     this.mending = new Mending(parts);
+    this.prices = new Prices(parts);
     this.at = video.currentTime;
     video.addEventListener('timeupdate', () => (this.at = video.currentTime || this.at)); // a stopped player is at 0
     timeOfDay(); // the first call is slow, and must not delay a cut-off
@@ -63,6 +68,7 @@ export class Card {
     const refused = p.phase === 'denied' ? this.arrange(choices) : undefined;
     if (refused && this.watchPage) queueMicrotask(() => continuePurchase(this.parts)); // it changes the state
     this.drawTeaser(p);
+    this.prices.complete();
 
     const passkey = this.parts.login.usesPasskey;
     if (refused) this.panels?.refused(p, needs, refused.more, passkey);
@@ -93,8 +99,10 @@ export class Card {
     if (refused)
       shown = [...refused.main, ...(isTV() ? Object.values(refused.more).flat() : [])]; // a remote control cannot unfold
     else if (cutOff) shown = cutOffActions(this.parts, this.buyAgain.isPossible());
-    const isOffered = shown.some((c) => /^(offer|get-pass|free-pass|find-sale|another-pass)/.test(c.action));
-    return { ...textOf(p, { audience, at: this.at, passkey, isOffered, ...(needs && { needs }) }), choices: shown };
+    const isOffered = shown.some((c) => /^(offer|get-pass|free-pass|another-pass)/.test(c.action));
+    const { title, text } = textOf(p, { audience, at: this.at, passkey, isOffered, ...(needs && { needs }) });
+    const missing = refused && p.refusal ? missingText(offerAfter(this.parts, p.refusal)) : '';
+    return { title, text: together(text, missing), choices: shown };
   }
 
   /** Shows the poster and the offer before a sign-in, and the trailer's button there or below a refusal. */
@@ -122,7 +130,7 @@ export class Card {
     if (host.edge === location.origin && !isPreview(id)) noteSeen(id, seconds, about.facts.duration_seconds);
   }
 
-  /** Picks the main button of a refusal: a way to a pass, or else another account. Further sales stand beside it. */
+  /** Picks the main button of a refusal: a way to a pass, or else another account. Further plans stand beside it. */
   private arrange(signIn: Choice[]): { main: Choice[]; more: MoreChoices } {
     const passes = passActions(this.parts);
     const accounts = signIn.map((c) => ({ ...c, main: false }));

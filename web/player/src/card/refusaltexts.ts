@@ -4,6 +4,7 @@ import { spoken, t } from '../lang';
 import { dateOf, endedText, renewalText } from '../pass/ending';
 import { limitText, obstacleText } from '../pass/obstacles';
 import { isFree, salesOf, takeBackText, units } from '../pass/offertexts';
+import { isEnough } from '../pass/plans';
 import { type Needs, shortId } from '../pass/rule';
 import { notClaimed, type Page } from '../state';
 import { together } from '../text/words';
@@ -39,7 +40,11 @@ export function deniedText(p: Page, { audience = '', passkey, isOffered }: Conte
     const next = t('If you have a claim link, open it. Otherwise, ask whoever gives out the passes.');
     return { title, text: together(audience, noSale, next) };
   }
-  if (open) return { title: refusedTitle(p.refusal), text: together(offer(open), takeBackText(sales.filter((s) => s.open))) };
+  if (open) {
+    const pitch = open.obstacle || isEnough(p.refusal ?? {}, open) ? offer(open) : audience;
+    return { title: refusedTitle(p.refusal), text: together(pitch, takeBackText(sales.filter((s) => s.open))) };
+  }
+
   const text = together(
     audience,
     limit,

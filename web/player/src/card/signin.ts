@@ -2,7 +2,8 @@
 import { button, type Choice } from '../ui/choice';
 import { make } from '../ui/dom';
 import { t } from '../lang';
-import { isFree, linkFrom, linkWords, openSales, takeBackText, termsText } from '../pass/offertexts';
+import { isFree, openSales, takeBackText, termsText } from '../pass/offertexts';
+import { missingText, planLinks, withCaveat } from '../pass/plans';
 import { known } from '../passkey/known';
 import type { Parts } from '../parts';
 import { audienceText } from '../pass/rule';
@@ -19,14 +20,17 @@ export function teaser(parts: Parts): HTMLElement[] {
   const { about, api, store } = parts;
   const { facts } = about;
   if (!facts) return [];
-  const link = comesWithPass() ? undefined : facts.offer?.link;
-  const open = openSales(facts.offer);
-  const sales = open.map((s) => make('p', { class: 'price' }, termsText(s)));
+
+  const { offer = {} } = facts;
+  const open = openSales(offer);
+  const sales = open.map((s) => make('p', { class: 'price' }, withCaveat(termsText(s), offer, s)));
   const signsInWithWallet = ['wallets', 'apps', 'link', 'window', 'none'].includes(store.now.ways);
   if (open.length > 0 && signsInWithWallet) {
     const next = open.some(isFree) ? t('Sign in to claim one.') : t('Sign in to buy one.');
     sales.push(make('p', {}, together(next, takeBackText(open))));
   }
+  if (offer.missing_prices) sales.push(make('p', {}, missingText(offer)));
+
   const video = make(
     'p',
     { class: 'video' },
@@ -35,20 +39,11 @@ export function teaser(parts: Parts): HTMLElement[] {
   );
   const words = make('div', {}, video, make('b', {}, audienceText(facts.gate)));
   const picture = facts.poster ? [make('img', { src: api.url(facts.poster), alt: '' })] : [];
-  if (!link) return [...picture, words, ...sales];
-  const shop = {
-    label: linkWords(link),
-    action: 'shop',
-    href: linkFrom(parts.id, link),
-    newTab: true,
-    run: () => undefined,
-  };
-  return [
-    ...picture,
-    words,
-    ...sales,
-    make('div', { class: 'choices shop' }, button({ ...shop, main: leadsToShop(parts) })),
-  ];
+  const links = comesWithPass() ? [] : planLinks(offer, 'shop', parts.id);
+  if (links.length === 0) return [...picture, words, ...sales];
+
+  const buttons = links.map((link, i) => button({ ...link, main: i === 0 && leadsToShop(parts) }));
+  return [...picture, words, ...sales, make('div', { class: 'choices shop' }, ...buttons)];
 }
 
 /** Whether the creator's shop is the next step: only it has passes, and this browser has never signed in. */

@@ -18,6 +18,7 @@ import { Checkouts, ownPass, type Price, readSale, type Sale } from './checkout'
 import { addressForm, type Chosen, hasTyped, walletChoices, watchWallets } from './destination';
 import { credentialOf } from './link';
 import { Member, takeLink } from './member';
+import { caveatOf, otherPlansOf } from './otherplans';
 import { whenAvailable } from './retry';
 import { choices, fold, linkToCopy, lostLink, note, secondary, show, view } from './view';
 
@@ -60,13 +61,13 @@ class BuyPage {
     const theirs = [...this.status(), secondary(ownPass(this.ownLink))];
 
     // On a new phone, a customer looks like a stranger, and would otherwise pay again with a new passkey.
-    const recovery = lostLink();
+    const further = [...lostLink(), ...otherPlansOf(sale)];
     if (!price || sale.paused) {
       const why = price ? t('This pass cannot be bought right now. Try again later.') : t('This sale has ended.');
-      show('no', sale.pass_name, note(why), ...theirs, ...recovery);
+      show('no', sale.pass_name, note(why), ...theirs, ...further);
     } else if (sale.sold_out && !price.every)
-      show('no', sale.pass_name, note(t('The passes are sold out.')), ...theirs, ...recovery);
-    else show('', sale.pass_name, ...theirs, ...this.terms(price), ...this.ways(price), ...recovery);
+      show('no', sale.pass_name, note(t('The passes are sold out.')), ...theirs, ...further);
+    else show('', sale.pass_name, ...theirs, ...this.terms(price), ...this.ways(price), ...further);
   }
 
   /** A member whose link this browser lacks must not take the ways below for a change of plan. */
@@ -86,6 +87,7 @@ class BuyPage {
         ? t('One payment, valid for {time}.', { time: duration(p.lasts_seconds) })
         : t('One payment. It does not expire.');
     };
+
     const option = (p: Price): HTMLElement => {
       const radio = make('input', { type: 'radio', name: 'price', value: p.sale });
       radio.checked = p === price;
@@ -96,11 +98,14 @@ class BuyPage {
       });
       return make('label', {}, radio, make('span', {}, make('b', {}, priceText(p)), ' ', about(p)));
     };
+
     const remarks = together(
       price.no_resale ? t('It stays on your passkey, and cannot be resold.') : '',
       t('The seller can take the pass back, for example after a refund.'),
     );
+    const caveat = caveatOf(this.sale, price);
     return [
+      ...(caveat ? [make('p', { class: 'notice' }, caveat)] : []),
       ...(test ? [make('p', { class: 'notice' }, t('This is a test. No real money is paid.'))] : []),
       ...(soldOut
         ? [make('p', { class: 'notice' }, t('The passes are sold out. Only former members can join again.'))]
@@ -174,7 +179,9 @@ class BuyPage {
     view.problem = '';
     show('turn', t('One moment'));
     try {
-      return await this.checkouts.start(price.sale, await recipient(), this.member?.link ?? '');
+      const to = await recipient(); // first, because a passkey's prompt must follow the press at once
+      if (!(await this.hasNewCaveat(price))) return await this.checkouts.start(price.sale, to, this.member?.link ?? '');
+      view.problem = t('Nothing was charged.');
     } catch (e) {
       this.refusal = (e instanceof Problem && (e.refusal as { field?: string } | undefined)?.field) || '';
       view.problem = this.explain(e);
@@ -185,6 +192,13 @@ class BuyPage {
     this.price = this.sale.prices.find((p) => p.sale === price.sale) ?? this.sale.prices[0];
     this.busy = false;
     this.draw();
+  }
+
+  /** The creator may have changed the videos while this page was open. */
+  private async hasNewCaveat(price: Price): Promise<boolean> {
+    const sale = await readSale(price.sale);
+    const caveat = caveatOf(sale, sale.prices.find((p) => p.sale === price.sale) ?? price);
+    return caveat !== '' && caveat !== caveatOf(this.sale, price);
   }
 
   private explain(e: unknown): string {

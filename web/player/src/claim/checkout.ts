@@ -1,5 +1,5 @@
 // The checkouts of this browser. It keeps the secret of each, which leads to the pass's link once it is paid.
-import { Api } from '../api/api';
+import { Api, type Plan } from '../api/api';
 import { t } from '../lang';
 import type { Choice } from '../ui/choice';
 import { video } from './link';
@@ -11,6 +11,8 @@ export interface Price {
   every?: 'month' | 'year';
   lasts_seconds?: number;
   no_resale?: boolean;
+  /** It does not open the buyer's video by itself. */
+  insufficient?: boolean;
 }
 
 export interface Sale {
@@ -24,6 +26,11 @@ export interface Sale {
   test?: boolean;
   portal_url?: string;
   passkey_domain?: string;
+  videos?: 'none_yet' | 'gone';
+  plans?: Plan[];
+  /** The buyer's video, on whose page the plans on the chain are bought. */
+  watch_url?: string;
+  more_plans?: boolean;
 }
 
 interface Receipt {
@@ -45,7 +52,7 @@ const api = new Api();
 const within = 30_000; // ms; the origin waits for Stripe
 const call = <T>(verb: string, body: object): Promise<T> => api.call('POST', `/v1/checkouts${verb}`, body, within);
 
-export const readSale = (sale: string): Promise<Sale> => call(':readSale', { sale });
+export const readSale = (sale: string): Promise<Sale> => call(':readSale', { sale, ...(video && { video }) });
 
 const stored = 'streamgate:checkouts';
 const mostKept = 20;

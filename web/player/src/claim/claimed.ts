@@ -1,9 +1,8 @@
 // A link whose pass has arrived: its videos, where the pass is, and the ways to move it.
-import { parseURL } from '../browser/standins';
 import { t } from '../lang';
 import { endedText, renewalText } from '../pass/ending';
 import { endsSoon, neverEnds, validText } from '../pass/validity';
-import { linkWords } from '../pass/offertexts';
+import { planLinks } from '../pass/plans';
 import { canBeMended, isRunning, membershipText, otherPlans, portalChoice } from '../pass/price';
 import { fragmentFor } from '../passkey/known';
 import { short } from '../text/short';
@@ -67,28 +66,14 @@ function course(c: Claim): HTMLElement[] {
 }
 
 /** A member's link goes with them to this origin's own prices, and to no other page. */
-function offerURL({ offer_url: url, membership }: Claim): string | undefined {
+function offerURL({ offer_url: first, membership }: Claim, url = first): string | undefined {
   const isOurs = url?.startsWith(`${location.origin}/buy?`);
   return membership && isOurs ? `${url}#${secret()}` : url;
 }
 
-/** The creator's page for another pass. */
-function shop(c: Claim): Choice[] {
-  const url = offerURL(c);
-  const words = c.offer_words;
-  const host = url && parseURL(url)?.host;
-  return url && host
-    ? [
-        {
-          label: linkWords({ url, host, words: words ?? '' }),
-          action: 'offer',
-          href: url,
-          newTab: true,
-          run: () => undefined,
-        },
-      ]
-    : [];
-}
+/** The pages on which the pass is sold again. */
+const shop = (c: Claim): Choice[] =>
+  planLinks({ plans: c.plans ?? [] }, 'offer').map((way) => ({ ...way, href: offerURL(c, way.href) ?? '' }));
 
 const isReplaced = (c: Claim): boolean => c.membership?.reason === 'replaced';
 

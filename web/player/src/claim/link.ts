@@ -1,5 +1,5 @@
 // What the origin says about a claim link. Its secret is the fragment, which browsers send to no server.
-import { Api } from '../api/api';
+import { Api, type Plan } from '../api/api';
 import type { Membership } from '../pass/price';
 import type { Passkey } from '../passkey/known';
 
@@ -41,7 +41,7 @@ export interface Claim extends Credential {
   home_url?: string;
   /** Where a pass that expires can be had again. */
   offer_url?: string;
-  offer_words?: string;
+  plans?: Plan[];
   on_sale?: boolean;
   /** It stays on passkeys. */
   no_resale?: boolean;

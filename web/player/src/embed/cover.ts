@@ -9,7 +9,7 @@ import type { Options, StreamgatePlayer } from '../element';
 import { words } from '../api/errors';
 import { spoken, t, translated } from '../lang';
 import type { Host } from '../host';
-import { offerText } from '../pass/offertexts';
+import { askForPrices, offerText } from '../pass/plans';
 import { audienceText } from '../pass/rule';
 import { addStyle, type Screen } from '../ui/screen';
 import { openEarly, type Startup } from '../session/startup';
@@ -50,7 +50,7 @@ async function show(player: StreamgatePlayer, host: Host, screen: Screen, start:
   const api = new Api(host.edge, host, id);
   const want = (): void => {
     screen.unlock(); // the page may call play() during a press on its own button
-    early ??= openEarly(id, api.url(api.sessions(id)), api.headers(), host.start);
+    early ??= openEarly(id, api.url(api.sessions(id, 'details=quick')), api.headers(), host.start);
   };
   player.begin = want; // play() was called before the cover is there
   if (player.hasAttribute('autoplay')) {
@@ -92,11 +92,14 @@ async function show(player: StreamgatePlayer, host: Host, screen: Screen, start:
     else player.begin = begin;
     const action = needsOwnPage ? addressToCopy(host.link()) : () => player.begin?.();
     showCover(screen, facts, facts.poster ? api.url(facts.poster) : '', isPublic || api.signedIn, action);
-    const rename = (named: VideoFacts): void => {
-      facts = named;
-      screen.frame.querySelector('#cover div')?.replaceChildren(...coverText(named, isPublic || api.signedIn));
+    const complete = async (): Promise<boolean> => {
+      const text = screen.frame.querySelector('#cover div');
+      if (!text?.isConnected) return false;
+      facts = await api.named(id);
+      text.replaceChildren(...coverText(facts, isPublic || api.signedIn));
+      return !!facts.offer?.missing_prices;
     };
-    if (facts.gate.pending) void api.named(id).then(rename, () => undefined);
+    if (facts.gate.pending || facts.offer?.missing_prices) void askForPrices(complete);
   }
   player.announce('ready');
 }
@@ -126,7 +129,7 @@ function showCover(screen: Screen, facts: VideoFacts, poster: string, mayWatch: 
 
 /** The title, who may watch, and what a pass costs or where to get one. */
 function coverText({ title, gate, offer }: VideoFacts, mayWatch: boolean): HTMLElement[] {
-  const how = mayWatch ? '' : offerText(offer) || (offer?.link && t('Get a pass at {host}', { host: offer.link.host }));
+  const how = mayWatch ? '' : offerText(offer);
   return [make('b', {}, title), make('span', {}, audienceText(gate)), ...(how ? [make('span', {}, how)] : [])];
 }
 

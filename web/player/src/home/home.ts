@@ -12,7 +12,7 @@ import { t, translate, translated } from '../lang';
 import { salesOf } from '../pass/offertexts';
 import type { Choice } from '../ui/screen';
 import { seen } from '../playback/seen';
-import { type Promotion, promotionsAt } from '../shop/promotion';
+import { followPromotions, type Promotion } from '../shop/promotion';
 import { together } from '../text/words';
 import { short } from '../text/short';
 import { askEarly, type HomeStartup, pageSize } from './startup';
@@ -41,24 +41,26 @@ class HomePage {
     view.wait();
     const demo = this.api.demo(early.demo).catch(() => null);
     const login = import('./login');
-    const promotions = promotionsAt('/v1/offers');
+    void followPromotions('', (all) => this.showOffers(all));
     await this.list(early.list);
     this.enter = Promise.all([login, demo]).then(([m, d]) => m.homeLogin(this.api, d, this.site.passkey_domain, () => void this.refresh()));
     el('sign-out').addEventListener('click', () => void this.enter?.then((e) => e.signOut()));
     window.addEventListener('pageshow', (e) => e.persisted && void this.recheck()); // back from a video
     const viewer = await this.ask(early);
     this.draw(viewer);
-    void this.loadOffers(promotions);
     if (isOtherThanLinked(viewer)) void this.enter.then((e) => e.open());
     if (this.videos.some((v) => v.gate.pending)) await this.learnNames();
+    else if (typeof viewer === 'object' && viewer.library?.passes.some((p) => p.partial)) await this.recheck();
   }
 
   /** Adds what the site sells. The page does not wait for that, because prices come from a chain. */
-  private async loadOffers(asked: Promise<Promotion[]>): Promise<void> {
-    const promotions = await asked;
-    const code = promotions.length > 0 && (await import('./offers').catch(() => undefined));
+  private async showOffers(promotions: Promotion[]): Promise<void> {
+    if (promotions.length === 0 && !this.offers) return;
+    const code = await import('./offers').catch(() => undefined);
     if (!code) return;
-    this.offers = new code.Offers(promotions);
+
+    this.offers ??= new code.Offers();
+    this.offers.promotions = promotions;
     if (this.viewer) this.offers.show(this.viewer);
   }
 
@@ -135,7 +137,8 @@ class HomePage {
     clearTimeout(this.timer);
     const unread = viewer === 'stale' || account?.library?.partial || account?.videos.some((o) => o.opens === 'unknown');
     const ends = (page.passes ?? []).flatMap((p) => (p.ends_at && !p.ended ? [Date.parse(p.ends_at) - Date.now()] : []));
-    const wait = unread ? again : Math.max(Math.min(...ends), again);
+    const lacksPrices = page.passes?.some((p) => p.partial);
+    const wait = unread || lacksPrices ? again : Math.max(Math.min(...ends), again);
     if (wait < longestTimer) this.timer = window.setTimeout(() => void this.recheck(), wait);
   }
 

@@ -1,5 +1,5 @@
 // A customer's library: their passes, and the courses that those open. Pure: no DOM, no network.
-import type { Offer, SaleLists, SaleOffer } from '../api/api';
+import type { PlanList, SaleLists, SaleOffer } from '../api/api';
 import { t } from '../lang';
 import type { Membership } from '../pass/price';
 import { finished, type Seen } from '../playback/seen';
@@ -9,13 +9,14 @@ import type { List, Tile } from './tiles';
 import { home } from './texts';
 
 /** It has sales only once it has ended. */
-export interface HeldPass extends SaleLists<SaleOffer> {
+export interface HeldPass extends SaleLists<SaleOffer>, PlanList {
   chain: number;
   contract: string;
   name: string;
   ends_at?: string;
   ended?: boolean;
-  link?: Offer['link'];
+  /** Its sales were not read in time. */
+  partial?: boolean;
   membership?: Membership;
 }
 

@@ -7,9 +7,8 @@ import type { Viewer } from './list';
 import { home } from './texts';
 
 export class Offers {
+  promotions: Promotion[] = [];
   private drawn = '';
-
-  constructor(private readonly promotions: Promotion[]) {}
 
   /** Call it after each drawing of the page. */
   show(viewer: Viewer): void {

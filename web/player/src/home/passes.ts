@@ -4,7 +4,8 @@ import { t } from '../lang';
 import { endedText, renewalText } from '../pass/ending';
 import { endsSoon, neverEnds, validText } from '../pass/validity';
 import { limitText } from '../pass/obstacles';
-import { isFree, linkWords, salesOf, saleWords } from '../pass/offertexts';
+import { isFree, salesOf, saleWords } from '../pass/offertexts';
+import { missingText, planLinks } from '../pass/plans';
 import { canBeMended, isRunning, type Membership, membershipText, otherPlans, portalChoice } from '../pass/price';
 import { together } from '../text/words';
 import { button, type Choice } from '../ui/choice';
@@ -37,7 +38,7 @@ function memberItem(pass: HeldPass, m: Membership): HTMLElement {
 }
 
 function item(pass: HeldPass, buy: Buy | undefined): HTMLElement {
-  const { ends_at: endsAt, link } = pass;
+  const { ends_at: endsAt } = pass;
   const needsAttention = !!endsAt && (!!pass.ended || endsSoon(endsAt));
   const status = make('p', { role: 'status' });
   const buttons = make('div', { class: 'buttons' });
@@ -51,8 +52,7 @@ function item(pass: HeldPass, buy: Buy | undefined): HTMLElement {
   const offers: Choice[] = sales
     .filter((s) => s.open)
     .map((s) => ({ label: saleWords(s), action: 'get-pass', run: buying(s) }));
-  if (link && needsAttention)
-    offers.push({ label: linkWords(link), action: 'offer', href: link.url, newTab: true, run: () => undefined });
+  if (needsAttention) offers.push(...planLinks(pass, 'offer'));
   buttons.append(...offers.map((c, i) => button({ ...c, main: i === 0 && !!pass.ended })));
 
   let text = endsAt && !neverEnds(endsAt) ? validText(endsAt) : t('You have this pass.');
@@ -60,7 +60,8 @@ function item(pass: HeldPass, buy: Buy | undefined): HTMLElement {
     text = together(
       t('{sentence}.', { sentence: endedText(endsAt) }),
       limitText(sales),
-      offers.length > 0 ? '' : renewalText(),
+      pass.partial ? missingText({ missing_prices: pass.missing_prices ?? 'reading' }) : '',
+      offers.length > 0 || pass.partial ? '' : renewalText(),
     );
   }
   const name = make('h3', { dir: 'auto' }, pass.name);

@@ -24,7 +24,7 @@ export function askEarly(): HomeStartup {
   const asked = {
     list: request('GET', `/v1/videos?page_size=${pageSize}`),
     opened: request('GET', '/v1/videos:opened'),
-    library: request('GET', '/v1/library'),
+    library: request('GET', '/v1/library?details=quick'),
     demo: request('GET', '/demo/config.json'),
   };
   for (const p of Object.values(asked)) p.catch(() => undefined); // reported where it is awaited

@@ -2,7 +2,7 @@
 import type { VideoFacts } from '../api/api';
 import { type Choice, button } from '../ui/choice';
 import { make } from '../ui/dom';
-import { offerText } from '../pass/offertexts';
+import { offerText } from '../pass/plans';
 import { qrCode } from '../ui/qr';
 import { audienceText } from '../pass/rule';
 import { codeTexts as say } from './codetexts';

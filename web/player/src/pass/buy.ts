@@ -1,6 +1,6 @@
 // Gets a pass from a sale: the wallet sends a transaction, or signs a claim that the operator pays for.
 // Loaded when a viewer asks for a pass.
-import type { SaleOffer } from '../api/api';
+import { type Plan, Problem, type SaleOffer } from '../api/api';
 import { t } from '../lang';
 import type { Parts } from '../parts';
 import { WalletError } from '../signin/walleterror';
@@ -16,6 +16,22 @@ export { failureText } from './failure';
 
 /** How long an edge may be behind the block in which a pass was bought. */
 const startsWithin = 10_000; // ms
+
+/**
+ * Asks the edge whether the video still offers a plan, and how this wallet pays. A sale that the page has shown stays as
+ * it is, because a purchase compares later answers with it to notice that another tab has bought.
+ */
+export async function readSale({ api, id }: Parts, plan: Plan, shown: SaleOffer | undefined): Promise<SaleOffer> {
+  try {
+    const path = `/v1/videos/${encodeURIComponent(id)}/sales/${plan.sale}?chain=${plan.chain}`;
+    const sale = await api.call<SaleOffer>('GET', path);
+    return { ...(shown ?? sale), ...(sale.claim && { claim: sale.claim }) }; // the one that was shown may have expired
+  } catch (e) {
+    if (e instanceof Problem && e.status === 404) throw new Error(t('The sale has just ended.'));
+    if (shown) return shown;
+    throw new Error(t('This pass cannot be bought right now. Try again later.'));
+  }
+}
 
 /** Returns when the pass has arrived, or the viewer has moved on. */
 export async function buy(p: Parts, sale: SaleOffer, account: string): Promise<void> {

@@ -41,9 +41,6 @@ export function termsText(s: PublicSale): string {
 
 export const openSales = (offer: Offer | undefined): PublicSale[] => salesOf(offer)?.filter((s) => s.open) ?? [];
 
-/** All that is on sale, in one line. Empty if nothing is. */
-export const offerText = (offer: Offer | undefined): string => openSales(offer).map(termsText).join(' · ');
-
 /** The button that gets a pass. */
 export function saleWords(s: PublicSale): string {
   const terms = { name: s.pass_name || t('a pass'), validity: validityOf(s) };
@@ -51,21 +48,3 @@ export function saleWords(s: PublicSale): string {
     ? t('Get {name} for free ({validity})', terms)
     : t('Buy {name} for {price} ({validity})', { ...terms, price: priceOf(s) });
 }
-
-type Link = NonNullable<Offer['link']>;
-
-/** Whether a link leads to the origin's page for paying by card. */
-const isByCard = (link: Link): boolean => link.url.includes('/buy?sale=');
-
-/** The link to the creator's page: their words, and the host that it leads to. The origin's words are translated. */
-export function linkWords(link: Link): string {
-  const { host, words = '' } = link;
-  const [, price, every] = (isByCard(link) && /^(?:Buy|Join) for (\S+ \w+)(?: a (\w+))?$/.exec(words)) || [];
-  if (!price) return words ? `${words} (${host})` : t('Get a pass at {host}', { host });
-  const terms = { price };
-  const join = every === 'year' ? t('Join for {price} a year', terms) : t('Join for {price} a month', terms);
-  return `${every ? join : t('Buy for {price}', terms)} (${host})`;
-}
-
-/** Where a link leads from a video. A buyer by card is then led back to it. */
-export const linkFrom = (video: string, link: Link): string => link.url + (isByCard(link) ? `&video=${video}` : '');

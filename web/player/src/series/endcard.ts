@@ -12,6 +12,7 @@ import { type Episode, watchPath } from './list';
 import { type Place, placeOf } from './place';
 
 const countFrom = 10; // seconds until the next episode starts
+const pricesAfter = 5_000; // ms until missing prices are requested again
 
 export function offerNext(parts: Parts, signal: AbortSignal): void {
   const { host, screen, store } = parts;
@@ -79,6 +80,7 @@ class EndCard {
       ...termsOf(promotion),
       make('div', { class: 'choices' }, ...[...ways, close].map(button)),
     ]);
+    if (promotion.missing_prices) this.ticks = window.setInterval(() => void this.show(), pricesAfter);
   }
 
   /**

@@ -9,7 +9,7 @@ import * as view from '../home/view';
 import { t, translate, translated } from '../lang';
 import { audienceText } from '../pass/rule';
 import { finished, seen } from '../playback/seen';
-import { type Promotion, promotionsAt, waysToBuy } from '../shop/promotion';
+import { followPromotions, type Promotion, waysToBuy } from '../shop/promotion';
 import { showcase } from '../shop/showcase';
 import type { Choice } from '../ui/choice';
 import { type Episode, progressOf, watchPath } from './list';
@@ -56,11 +56,12 @@ export async function showSeries(): Promise<void> {
   let series: Series | undefined;
   let text = '';
   let promotion: Promotion | undefined;
-  const askForOffer = async (): Promise<void> => {
-    const before = JSON.stringify(promotion);
-    [promotion] = await promotionsAt(`/v1/offers?series=${location.pathname.split('/')[2]}`);
-    if (series && JSON.stringify(promotion) !== before) draw(series, promotion);
-  };
+  const askForOffer = (): Promise<void> =>
+    followPromotions(`series=${location.pathname.split('/')[2]}`, ([now]) => {
+      const isNew = JSON.stringify(now) !== JSON.stringify(promotion);
+      promotion = now;
+      if (series && isNew) draw(series, promotion);
+    });
   void askForOffer();
   // Back from an episode, where the viewer may have bought a pass.
   window.addEventListener('pageshow', (e) => {

@@ -76,11 +76,13 @@ export class Session {
 
   /** Waits until the gate admits the wallet, and starts the video then. */
   private async awaitPass(openings: number): Promise<void> {
+    const { api, id, store } = this.parts;
     let pause = renewAfter;
+    let isPartial = store.now.refusal?.partial; // the page has not waited for the chain, and now asks for the rest
     while (this.openings === openings) {
       const begun = performance.now();
       try {
-        const session = await this.parts.api.openWhenAdmitted(this.parts.id);
+        const session = await (isPartial ? api.open(id) : api.openWhenAdmitted(id));
         if (this.openings === openings) this.take(session);
         else this.parts.api.closeOnUnload(session.events); // the viewer has moved on
         return;
@@ -91,7 +93,9 @@ export class Session {
         if (e instanceof Problem && e.kind === 'denied') this.deniedAgain(e);
       }
       // The server waited before it refused. One that does not, or has trouble, gets pauses.
-      if (performance.now() - begun > renewMax) continue;
+      const needsNoPause = isPartial || performance.now() - begun > renewMax;
+      isPartial = false;
+      if (needsNoPause) continue;
       await new Promise((done) => setTimeout(done, pause));
       pause = Math.min(2 * pause, renewMax);
     }
@@ -105,6 +109,8 @@ export class Session {
         r?.pending,
         r?.rules?.map((x) => [x.contract, x.needed, x.held, x.enough, x.ended_at]),
         r?.link,
+        r?.plans,
+        r?.missing_prices,
         r?.sales?.map((x) => [x.sold, x.open]),
         r?.token_sales?.map((x) => [x.sold, x.open, x.obstacle, x.funds]),
       ]);
@@ -137,7 +143,7 @@ export class Session {
     let session: Opened;
     let ahead: Prefetched | undefined;
     try {
-      session = await this.parts.api.open(this.parts.id, first?.session);
+      session = await this.parts.api.open(this.parts.id, first?.session, 'details=quick');
       ahead = await first?.ahead;
     } catch (e) {
       clearTimeout(late);

@@ -66,7 +66,7 @@ export function begin(start?: number): PageStartup {
   let facts = (): void => undefined;
   const due = new Promise<void>((done) => (facts = done));
   setTimeout(facts, Math.max(0, factsWithin - performance.now()));
-  const opening = openEarly(video, `/v1/videos/${id}/sessions`, {}, start, 0);
+  const opening = openEarly(video, `/v1/videos/${id}/sessions?details=quick`, {}, start, 0);
   opening.ahead.then((a) => a.any || facts(), facts); // without files there will be no picture to wait for
   const after = (path: string): Promise<Response> => due.then(() => request('GET', path));
   const early = { video: after(`/v1/videos/${id}`), demo: after('/demo/config.json') };

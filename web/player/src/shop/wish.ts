@@ -1,6 +1,5 @@
 // Carries a press on "Buy" to the video's page, so that the viewer need not press again after signing in. It is kept
 // in the tab, because a link must not be able to open a wallet's prompt to pay.
-import type { PublicSale } from '../api/api';
 
 const key = 'streamgate:buy';
 const lasts = 600_000; // ms
@@ -11,9 +10,9 @@ interface Wish {
   until: number;
 }
 
-export function noteWish(video: string, { contract }: PublicSale): void {
+export function noteWish(video: string, sale: string): void {
   try {
-    sessionStorage.setItem(key, JSON.stringify({ video, sale: contract, until: Date.now() + lasts } satisfies Wish));
+    sessionStorage.setItem(key, JSON.stringify({ video, sale, until: Date.now() + lasts } satisfies Wish));
   } catch {
     // The browser keeps nothing, and the viewer presses again.
   }

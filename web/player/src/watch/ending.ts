@@ -1,7 +1,6 @@
 // The line below the title that says until when a member may watch.
 import type { Parts } from '../parts';
 import { endsSoon, neverEnds, validText } from '../pass/validity';
-import { linkWords } from '../pass/offertexts';
 import { guarded } from '../ui/choice';
 import { el, make } from '../ui/dom';
 
@@ -23,15 +22,19 @@ export function showEnding(parts: Parts): void {
   if (end && !neverEnds(end)) void draw(parts, end, isValid, state);
 }
 
-async function draw({ about, api }: Parts, end: string, isValid: boolean, state: string): Promise<void> {
+async function draw({ about, api, id }: Parts, end: string, isValid: boolean, state: string): Promise<void> {
   const needsAttention = !isValid || endsSoon(end);
   // A pass that renews itself is always about to end, so the warning waits for the answer.
   const member =
     needsAttention && (await import('./membership').then((m) => m.describeMembership(api, end)).catch(() => undefined));
+  const plans = needsAttention && (await import('../pass/plans').catch(() => undefined));
   if (state !== drawn || (!member && !isValid)) return;
-  const link = needsAttention && about.facts?.offer?.link;
+  const links = plans ? plans.planLinks(about.facts?.offer, '', id) : [];
   const newTab = { target: '_blank', rel: 'noopener' };
-  const offer = link ? [' ', guarded(make('a', { href: link.url, ...newTab }, linkWords(link)))] : [];
+  const offer = links.flatMap(({ href = '', label }, i) => [
+    i ? '; ' : ' ',
+    guarded(make('a', { href, ...newTab }, label)),
+  ]);
   line.classList.toggle('soon', member ? member.isUrgent : needsAttention);
   line.replaceChildren(...(member ? member.content : [validText(end), ...offer]));
   el('rule').before(line);

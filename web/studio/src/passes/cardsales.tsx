@@ -51,7 +51,7 @@ export function CardSales({ pass }: { pass: Pass }): JSX.Element {
       )}
       {elsewhere > 0 && (
         <p class="note lower">
-          {t('Videos that do not lead here, because they, their series or this pass have another link: {count}', {
+          {t('Videos that do not offer these prices, because the pass would not open them: {count}', {
             count: elsewhere,
           })}
         </p>

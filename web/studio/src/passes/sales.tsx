@@ -156,7 +156,10 @@ function Line({ pass, sale: s, wallet, started, changed }: LineProps): JSX.Eleme
     };
     await sellOwn(pass, terms, await Sender.connect(wallet, pass.chain));
   });
-  const offerIt = run(() => offer(pass, s.contract));
+  const offerIt = run(async () => {
+    const warning = await offer(pass, s.contract);
+    if (warning) throw new Error(warning);
+  });
   const missing = s.state === 'open' ? pass.video_count - s.offers : 0;
   const due = started && s.state === 'open'; // also without videos, because later ones inherit it
   useEffect(() => {

@@ -10,10 +10,14 @@ export type Terms = Pick<
   'creator' | 'price_wei' | 'price' | 'number' | 'per_wallet' | 'ends_at' | 'lasts_seconds'
 >;
 
-/** Adds a sale to the videos of its pass. */
-export async function offer(pass: Pass, sale: string): Promise<void> {
-  const { full } = await call<{ full: number }>('POST', pathOf(pass, `/sales/${sale}:offer`));
-  if (full > 0) throw new Error(t('A video can offer four sales. End one and collect its money, then try again.'));
+/** Adds a sale to the videos of its pass. Returns why some of them do not offer it, if so. */
+export async function offer(pass: Pass, sale: string): Promise<string | undefined> {
+  const { full, warnings = [] } = await call<{ full: number; warnings?: { detail: string }[] }>(
+    'POST',
+    pathOf(pass, `/sales/${sale}:offer`),
+  );
+  if (full > 0) throw new Error(t('A pass can offer four sales. End one and collect its money, then try again.'));
+  return warnings[0]?.detail;
 }
 
 /** Starts a sale of a pass that the studio made, and returns its address. Without `payer`, the operator pays. */

@@ -27,7 +27,7 @@ export function ShopLink({ path, note }: { path: string; note: string }): JSX.El
       <div>
         <h2 id="shop-title">{t('Your shop')}</h2>
         <p class="note up1">
-          {isByCard ? t('Strangers are sent to your price by card. A link here would replace that.') : note}
+          {isByCard ? t('Strangers are offered your prices by card. A link here is shown beside them.') : note}
         </p>
       </div>
       <div class="field">

@@ -1,0 +1,124 @@
+package api_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/gate"
+)
+
+const (
+	crewGate = `{"erc5643":{"chain":1,"contract":"` + crew + `"}}`
+	onlyAda  = `{"allow":["` + ada + `"]}`
+)
+
+func parseGate(raw json.RawMessage) (model.Gate, error) {
+	return gate.Parse(raw, gate.Known{Chains: map[model.ChainID]uint64{1: 0}})
+}
+
+// lesson publishes a video for the crew's pass.
+func (w *origin) lesson(id model.VideoID) {
+	_, err := w.catalog.Create(w.t.Context(), model.Video{ID: id, Title: "Knots", Creator: "admin", Gate: json.RawMessage(crewGate),
+		State: model.Published, Publish: true, Manifest: &model.Manifest{}})
+	must(w.t, err)
+}
+
+func (w *origin) price(terms string) (id string) {
+	var sale struct{ ID string }
+	w.want(200, &sale, "POST", crewPath+"/card_sales", terms)
+	return sale.ID
+}
+
+func (w *origin) wantPlans(video string, want ...string) {
+	w.t.Helper()
+	var offer model.Offer
+	w.want(200, &offer, "GET", "/v1/videos/"+video+"/offer", "")
+
+	var got []string
+	for _, p := range offer.Plans {
+		got = append(got, p.URL+p.Words)
+	}
+	if !slices.Equal(got, want) {
+		w.t.Errorf("plans %q, want %q", got, want)
+	}
+}
+
+func TestLinksAndPricesAreOfferedTogetherAtTodaysAddress(t *testing.T) {
+	const buy = "https://localhost/buy?sale="
+	w := open(t, cluster{})
+	w.connect(liveKey)
+	w.lesson("knots")
+	w.want(200, nil, "PATCH", crewPath+"/offer", `{"url":"https://shop.example"}`)
+	yearly, monthly := w.price(`{"price":"90 EUR","every":"year"}`), w.price(`{"price":"9 EUR","every":"month"}`)
+	w.wantPlans("knots", "https://shop.example", buy+monthly, buy+yearly)
+
+	// Release 0.5 stored this, and the origin has since been renamed.
+	w.want(200, nil, "PATCH", crewPath+"/offer", `{"url":"https://old.example/buy?sale=`+yearly+`","words":"Join for 90 EUR a year"}`)
+	w.wantPlans("knots", buy+monthly, buy+yearly)
+	w.wantProblem(200, buy+monthly, "GET", crewPath+"/offer", "")
+
+	w.want(200, nil, "PATCH", crewPath+"/offer", `{"url":""}`)
+	w.want(200, nil, "PATCH", crewPath+"/offer", `{"words":"Come aboard"}`)
+	w.wantPlans("knots", buy+monthly+"Come aboard", buy+yearly)
+
+	asRead := w.want(200, nil, "GET", "/v1/videos/knots/offer", "")
+	w.want(200, nil, "PUT", "/v1/videos/knots/offer", string(asRead.Bytes))
+	w.want(204, nil, "POST", crewPath+"/card_sales/"+monthly+":end", "")
+	w.wantPlans("knots", buy+yearly)
+}
+
+func TestANewGateEndsThePlansOfTheOldPassAndSaysSo(t *testing.T) {
+	w := open(t, cluster{})
+	w.connect(liveKey)
+	w.lesson("knots")
+	w.lesson("sails")
+	sale := w.price(`{"price":"9 EUR"}`)
+	fromKnots := `{"sale":"` + sale + `","video":"knots"}`
+	w.wantProblem(200, `"video_count":2,"sufficient":true`, "POST", "/v1/checkouts:readSale", fromKnots)
+
+	w.wantProblem(200, "for 9 EUR, because it would not let them watch", "PUT", "/v1/videos/knots/gate", onlyAda)
+	w.want(404, nil, "GET", "/v1/videos/knots/offer", "")
+	w.wantProblem(200, `"insufficient":true`, "POST", "/v1/checkouts:readSale", fromKnots)
+	w.wantProblem(200, "would not let them watch", "GET", w.offerWithForeignSale("sails"), "")
+}
+
+func (w *origin) offerWithForeignSale(video string) (path string) {
+	path = "/v1/videos/" + video + "/offer"
+	w.want(200, nil, "PUT", path, fmt.Sprintf(`{"sales":[{"chain":1,"contract":%q}]}`, wallet))
+	return path
+}
+
+func TestAPassSellsBeforeItsFirstVideoButNotAfterItsLast(t *testing.T) {
+	w := open(t, cluster{})
+	w.connect(liveKey)
+	buyers := 0
+	want := func(sale, videos string, status int) {
+		t.Helper()
+		var page struct {
+			Videos string
+			Prices []struct{ Sale string }
+		}
+		w.want(200, &page, "POST", "/v1/checkouts:readSale", `{"sale":"`+sale+`"}`)
+		if page.Videos != videos || (len(page.Prices) == 1) != (status == 200) {
+			t.Errorf("%+v, want videos %q", page, videos)
+		}
+		buyers++
+		w.want(status, nil, "POST", "/v1/checkouts", fmt.Sprintf(`{"sale":%q,"wallet":"0x77%038d"}`, sale, buyers))
+	}
+
+	sale := w.price(`{"price":"49 EUR"}`)
+	want(sale, "none_yet", 200)
+	for _, id := range []model.VideoID{"knots", "sails"} {
+		w.lesson(id)
+		want(sale, "", 200)
+		must(t, w.catalog.Delete(t.Context(), id, 0))
+		want(sale, "gone", 409)
+	}
+	w.wantProblem(200, `"videos":"gone"`, "GET", crewPath+"/card_sales", "")
+
+	nextSeason := w.price(`{"price":"59 EUR"}`)
+	want(nextSeason, "none_yet", 200)
+}

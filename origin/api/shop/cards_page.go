@@ -1,0 +1,114 @@
+package shop
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/internal/model/plans"
+	"github.com/streamgate/streamgate/origin/catalog"
+	"github.com/streamgate/streamgate/origin/rest"
+	"github.com/streamgate/streamgate/origin/shop/cards"
+)
+
+// shopBody is what anybody who knows a sale's id may learn. It names no video that the request has not named.
+type shopBody struct {
+	Pass          string      `json:"pass_name"`
+	Contract      string      `json:"contract"`
+	Picture       []byte      `json:"picture,omitempty"`
+	Prices        []shopPrice `json:"prices"`
+	Now           time.Time   `json:"now"`
+	SoldOut       bool        `json:"sold_out,omitempty"`
+	Paused        bool        `json:"paused,omitempty"`
+	Test          bool        `json:"test,omitempty"`
+	PortalURL     string      `json:"portal_url,omitempty"`
+	PasskeyDomain string      `json:"passkey_domain,omitempty"`
+
+	Videos catalog.Stock     `json:"videos,omitempty"`
+	Plans  []model.OfferPlan `json:"plans,omitempty"`
+	// WatchURL is the page of the request's video, on which sales on the chain are bought.
+	WatchURL string `json:"watch_url,omitempty"`
+	// MorePlans is true if that page may have sales of collections that were not made here.
+	MorePlans bool `json:"more_plans,omitempty"`
+}
+
+type shopPrice struct {
+	Sale string `json:"sale"`
+	cards.Terms
+	// Insufficient is true if it does not open the request's video by itself.
+	Insufficient bool `json:"insufficient,omitempty"`
+}
+
+type saleRequest struct {
+	Sale  string        `json:"sale"`
+	Video model.VideoID `json:"video"`
+}
+
+// readCardSale answers POST /v1/checkouts:readSale {sale, video}, so that nobody makes a passkey or pays in vain.
+func (s *Handlers) readCardSale(w http.ResponseWriter, r *http.Request, in saleRequest) error {
+	shop, err := s.Cards.Shop(in.Sale)
+	if err != nil {
+		return err
+	}
+	pass := refOf(shop.Collection)
+	prices, stock, err := s.inStock(pass)
+	if err != nil {
+		return err
+	}
+	from, err := s.cameFrom(r.Context(), in.Video)
+	if err != nil {
+		return err
+	}
+
+	out := shopBody{Pass: shop.Collection.Name, Contract: evm.Checksum(pass.Contract), Prices: []shopPrice{}, Videos: stock,
+		SoldOut: shop.SoldOut, Paused: shop.Paused, Test: shop.Test, PortalURL: shop.PortalURL, Now: shop.Now.UTC().Truncate(time.Second)}
+	gate := s.Offers.Parsed(from.Gate)
+	for _, sale := range shop.Sales {
+		if i := slices.IndexFunc(prices, func(p model.OfferPlan) bool { return p.Sale == sale.ID }); i >= 0 {
+			isInsufficient := in.Video != "" && !plans.GoodsOf(prices[i]).Opens(gate)
+			out.Prices = append(out.Prices, shopPrice{Sale: sale.ID, Terms: sale.Terms, Insufficient: isInsufficient})
+		}
+	}
+
+	s.addPlans(&out, pass, from)
+	if out.Plans == nil && from.ID == "" {
+		out.Plans = prices
+	}
+	out.Picture, _ = s.Labels.Picture(pass.Contract) // the page works without one
+	out.PasskeyDomain = s.passkeyDomain()
+	return rest.Send(w, http.StatusOK, out)
+}
+
+// cameFrom returns the video that has led a buyer here; zero if there is none, or viewers cannot find it.
+func (s *Handlers) cameFrom(ctx context.Context, id model.VideoID) (model.PublicVideo, error) {
+	if id == "" || len(id) > rest.MaxID {
+		return model.PublicVideo{}, nil
+	}
+
+	v, err := s.Offers.Shown(ctx, id)
+	if err != nil && fault.KindOf(err) == fault.NotFound {
+		return model.PublicVideo{}, nil
+	}
+	return v, err
+}
+
+// addPlans adds the plans of the buyer's video, or else those that are as good as the pass. It reads no chain.
+func (s *Handlers) addPlans(out *shopBody, pass model.TokenRef, from model.PublicVideo) {
+	offer, gate := *cmp.Or(from.Offer, &model.Offer{}), s.Offers.Parsed(from.Gate)
+	if from.ID == "" || gate.Public {
+		offer, gate = s.Offers.Alternatives(pass)
+	} else {
+		out.WatchURL = s.Cluster.WatchURL(from.ID)
+	}
+
+	out.Plans = plans.Resolve(offer, gate, func(ref model.SaleRef) (model.Sale, bool) {
+		sale, isKnown := s.Offers.ManagedSale(ref)
+		out.MorePlans = out.MorePlans || !isKnown
+		return sale, isKnown
+	}).Plans
+}

@@ -1,0 +1,25 @@
+// What the page for cards says besides its own prices: whether they open anything, and which other plans there are.
+import type { Plan } from '../api/api';
+import { t } from '../lang';
+import { planURL, planWords } from '../pass/plans';
+import type { Choice } from '../ui/choice';
+import { make } from '../ui/dom';
+import type { Price, Sale } from './checkout';
+import { video } from './link';
+import { secondary } from './view';
+
+/** What a buyer must read before paying a price; empty if nothing. */
+export function caveatOf(sale: Sale, price: Price): string {
+  if (sale.videos === 'none_yet') return t('This pass has no videos yet. You can watch once they are published.');
+  return price.insufficient ? t('This pass alone does not open the video that you came from.') : '';
+}
+
+export function otherPlansOf({ plans = [], prices, watch_url: watch, more_plans: hasMore }: Sale): HTMLElement[] {
+  const link = (label: string, href: string | undefined): Choice[] =>
+    href ? [{ label, action: 'other-plan', href, run: () => undefined }] : [];
+  const isElsewhere = (plan: Plan): boolean => !prices.some((p) => p.sale === plan.sale);
+
+  const ways = plans.filter(isElsewhere).flatMap((plan) => link(planWords(plan, plans), planURL(plan, video) || watch));
+  if (hasMore) ways.push(...link(t('See all plans'), watch));
+  return ways.length > 0 ? [make('h2', {}, t('Other plans')), secondary(ways)] : [];
+}
