@@ -6,6 +6,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/shop/customers"
 	"github.com/streamgate/streamgate/origin/shop/label"
+	"github.com/streamgate/streamgate/origin/shop/loss"
 )
 
 // buildCustomers builds the list of customers. The passes must be built first.
@@ -17,6 +18,12 @@ func (r *role) buildCustomers(labels *label.Store) (*customers.Directory, error)
 		r.parts.AddService("holders for the list of customers", d.Run)
 	}
 	return d, err
+}
+
+// lossCounter needs the passes and the sales by card to be built.
+func (r *role) lossCounter(d *customers.Directory) *loss.Counter {
+	return &loss.Counter{Videos: r.catalog.Promised, SeriesGate: r.series.Gate, ParseGate: r.ParseGate, Customers: d.Current,
+		Passes: r.passes, Cards: r.cards}
 }
 
 // gatedPasses lists the ERC-721 contracts that gates name, and reports whether the kind of all contracts is known.

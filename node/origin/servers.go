@@ -122,7 +122,7 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 			Previews: previews{r.previews, r}, Audit: changeLog{r.catalog, r.Log}, Events: r.stream.events, Activity: r.stream.activity,
 			Statistics: r.stream.statistics, Webhooks: r.stream.webhooks, Viewers: r.viewers, Accounts: r.accounts, Wallets: members,
 			Replies: r.catalog, Uploads: r.uploads, Checks: checks, Archive: importer{archiver, r.gateChanged},
-			Inbox: inbox, Metrics: m, Gateway: ipfs, Studio: pages, Client: web.ClientPackage(),
+			Inbox: inbox, Metrics: m, Gateway: ipfs, Studio: pages, Client: web.ClientPackage(), Losses: r.lossCounter(directory),
 			Passes: r.passes, Labels: labels, Shop: r.catalog, Passkeys: passkeys, Customers: directory, Viewings: r.stream.viewings,
 			Mail: outbox, Cards: r.cards, Traces: traces,
 			Downloads: r.pipeline, Excerpts: r.excerpts, Trailers: r.trailers, Fetcher: r.fetcher,

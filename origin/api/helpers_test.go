@@ -23,6 +23,7 @@ import (
 	"github.com/streamgate/streamgate/internal/client/clienttest"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/gate"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/node/demo/fakestripe"
@@ -48,6 +49,7 @@ import (
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/rest/resttest"
 	"github.com/streamgate/streamgate/origin/shop/label"
+	"github.com/streamgate/streamgate/origin/shop/loss"
 	"github.com/streamgate/streamgate/origin/store"
 	"github.com/streamgate/streamgate/origin/store/storetest"
 	"github.com/streamgate/streamgate/origin/transfer/archive"
@@ -141,6 +143,9 @@ func (w *origin) serve(db *kv.DB, m *rest.Metrics, cl cluster) {
 	labels := label.NewStore(db)
 	collections := w.passes(db, labels)
 	directory := w.customers(db, cl, collections, labels)
+	byCard := w.cards(db, collections)
+	losses := &loss.Counter{Videos: w.catalog.Promised, SeriesGate: allSeries.Gate, ParseGate: parseGate, Customers: directory.Current,
+		Passes: collections, Cards: byCard}
 	traces, err := leaks.New(leaks.Config{Dir: t.TempDir(), Catalog: w.catalog, Room: w.uploads.Room, Log: zap.NewNop()})
 	must(t, err)
 	server, err := api.New(api.Config{
@@ -159,7 +164,7 @@ func (w *origin) serve(db *kv.DB, m *rest.Metrics, cl cluster) {
 		Labels: labels, Audit: w.catalog, Events: w.events, Activity: w.activity, Statistics: w.statistics,
 		Webhooks: w.webhooks, Viewers: w.viewers(), Client: []byte("a package"), Accounts: w.accounts, Wallets: signers{},
 		Passkeys: w.passkeys(), Customers: directory, Viewings: w.viewings, Traces: traces,
-		Mail: w.outbox(db, collections), Cards: w.cards(db, collections),
+		Mail: w.outbox(db, collections), Cards: byCard, Losses: losses,
 		Replies: w.catalog, Uploads: w.uploads, Checks: w.checks(), Archive: w.archive, Inbox: w.inbox, Metrics: m})
 	must(t, err)
 	w.url = "https://" + l.Addr().String()
@@ -225,6 +230,8 @@ func (w *origin) await(what string, reached func() bool) {
 func readGate(raw json.RawMessage) (json.RawMessage, error) {
 	return bytes.TrimSpace(raw), checkGate(raw)
 }
+
+func parseGate(raw json.RawMessage) (model.Gate, error) { return gate.Parse(raw, gate.Known{}) }
 
 func checkGate(raw json.RawMessage) error {
 	if text := string(bytes.TrimSpace(raw)); text != `{"public":true}` && text != onlyAda {

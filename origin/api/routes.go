@@ -146,6 +146,7 @@ func (s *Server) accountRoutes() []rest.Route {
 		{Pattern: "POST /v1/gates:describe", Scope: account.VideosRead, TestKeys: true, Handle: s.describeGate},
 		// gates_compare.go
 		{Pattern: "POST /v1/gates:compare", Scope: account.VideosRead, Handle: s.compareGate},
+		{Pattern: "POST /v1/videos:countLoss", Scope: account.VideosRead, TestKeys: true, Handle: s.countLoss},
 		{Pattern: "GET /v1/contracts:lookup", Scope: account.VideosRead, Handle: s.lookUpContract},
 		// gates_explain.go
 		{Pattern: "POST /v1/gates:explain", Scope: account.VideosRead, TestKeys: true, Handle: s.explain},

@@ -27,6 +27,7 @@ import (
 	"github.com/streamgate/streamgate/origin/shop/cards"
 	"github.com/streamgate/streamgate/origin/shop/customers"
 	"github.com/streamgate/streamgate/origin/shop/label"
+	"github.com/streamgate/streamgate/origin/shop/loss"
 	"github.com/streamgate/streamgate/origin/shop/mail"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
@@ -125,6 +126,7 @@ type Parts struct {
 	Passes    *passes.Service
 	Labels    *label.Store
 	Customers *customers.Directory
+	Losses    *loss.Counter
 	// Mail sends claim links; nil if the operator has set no server.
 	Mail *mail.Outbox
 	// Cards sells passes through Stripe; nil like Passes.
@@ -144,7 +146,7 @@ func (p Parts) complete() bool {
 	// A nil pointer in an interface is not nil, so the pointers are compared one by one.
 	return !slices.Contains(required, nil) && p.Accounts != nil && p.Viewers != nil && p.Metrics != nil &&
 		p.Labels != nil && p.Passkeys != nil && p.Customers != nil && p.Viewings != nil && p.Traces != nil &&
-		(p.Cards == nil) == (p.Passes == nil)
+		p.Losses != nil && (p.Cards == nil) == (p.Passes == nil)
 }
 
 // Server is the creators' API.

@@ -1,9 +1,12 @@
 package api
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"net/http"
 	"strconv"
+	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/media/title"
@@ -56,31 +59,84 @@ func (s *Server) trim(w http.ResponseWriter, r *http.Request) error {
 	return sendExcerpt(w, r, next)
 }
 
-// clip answers POST /v1/videos/{video}:clip {from_seconds?, to_seconds?, title?} with a new draft.
+// clip answers POST /v1/videos/{video}:clip {from_seconds?, to_seconds?, title?, series?} with a new draft.
 func (s *Server) clip(w http.ResponseWriter, r *http.Request) error {
 	var in struct {
 		excerpt.Range
-		Title string `json:"title"`
+		Title  string         `json:"title"`
+		Series model.SeriesID `json:"series"`
 	}
 	v, err := s.readForVideo(w, r, &in)
 	if err != nil {
 		return err
 	}
-	if in.Title == "" {
-		in.Title = titleWith(v.Title, " (clip)")
-	}
-	if err := title.Check("/title", in.Title); err != nil {
-		return err
+	if in.Title != "" {
+		if err := title.Check("/title", in.Title); err != nil {
+			return err
+		}
 	}
 	e, err := s.Excerpts.Check(r.Context(), v, in.Range)
 	if err != nil {
 		return err
 	}
-	made, err := s.Excerpts.Clip(r.Context(), v, e, model.Video{Title: in.Title, Gate: v.Gate, Offer: v.Offer})
+
+	draft := model.Video{Title: cmp.Or(in.Title, titleWith(v.Title, " (clip)")), Gate: v.Gate, Offer: v.Offer}
+	if err := s.placeInSeries(r.Context(), &draft, in.Series); err != nil {
+		return err
+	}
+
+	create := s.Excerpts.Clip
+	if in.Series != "" && e.IsAllOf(v.Manifest) {
+		draft.Title = cmp.Or(in.Title, v.Title)
+		create = s.copyVideo
+	}
+	made, err := create(r.Context(), v, e, draft)
 	if err != nil {
 		return err
 	}
 	return sendExcerpt(w, r, made)
+}
+
+// placeInSeries puts the draft of a clip at the end of a series, which then sells it. Empty stands for none.
+func (s *Server) placeInSeries(ctx context.Context, draft *model.Video, id model.SeriesID) error {
+	if id == "" {
+		return nil
+	}
+	series, err := s.Series.GetSeries(ctx, id)
+	if err != nil {
+		return rest.Below("/series", err)
+	}
+
+	draft.Series, draft.JoinedAt = id, time.Now().UTC()
+	draft.Offer = nil
+	if len(series.Gate) > 0 {
+		draft.Gate = series.Gate
+	}
+	return nil
+}
+
+// copyVideo is Excerpts.Clip for all of a video, which also keeps its description and its poster.
+func (s *Server) copyVideo(ctx context.Context, v model.Video, e model.Excerpt, draft model.Video) (model.Video, error) {
+	draft.Description = v.Description
+	if v.Poster == nil {
+		return s.Excerpts.Clip(ctx, v, e, draft)
+	}
+
+	picture, err := s.Posters.Poster(ctx, v.ID)
+	if err != nil {
+		return draft, err
+	}
+	made, err := s.Excerpts.Clip(ctx, v, e, draft)
+	if err != nil {
+		return made, err
+	}
+
+	// The poster is stored again, because a blob is deleted with its video.
+	if err := s.Posters.ChoosePicture(ctx, made.ID, picture); err != nil {
+		notDeleted := s.Videos.Delete(context.WithoutCancel(ctx), made.ID) // or a retry would leave two copies
+		return made, errors.Join(err, notDeleted)
+	}
+	return made, nil
 }
 
 // makeTrailer answers POST /v1/videos/{video}:makeTrailer {to_seconds} with the new trailer.

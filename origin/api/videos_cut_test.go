@@ -41,6 +41,21 @@ func TestAClipHasTheTimesOfFramesAndATitleWithinTheLimit(t *testing.T) {
 	}
 }
 
+func TestACopyJoinsItsSeriesStaysTracedAndIsReportedUntilItHasItsFile(t *testing.T) {
+	w := open(t, cluster{})
+	var series model.Series
+	var made model.Video
+	w.want(201, &series, "POST", "/v1/series", `{"title":"Second"}`)
+	lesson := w.cuttable(func(m *model.Manifest) { m.Traced = true })
+
+	w.want(404, nil, "POST", lesson+":clip", `{"series":"none"}`)
+	w.want(201, &made, "POST", lesson+":clip", `{"series":"`+string(series.ID)+`"}`)
+	if made.Series != series.ID || !made.Trace || made.Publish || strings.Contains(made.Title, "(clip)") {
+		t.Errorf("%+v", made)
+	}
+	w.wantProblem(200, `"unfinished_copies":1`, "POST", "/v1/videos:countLoss", `{"action":"delete","videos":["`+string(made.Excerpt.Video)+`"]}`)
+}
+
 func TestAManifestFromAForeignArchiveIsRefusedAndNotFollowed(t *testing.T) {
 	w := open(t, cluster{})
 	for name, change := range map[string]func(*model.Manifest){

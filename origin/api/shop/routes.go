@@ -108,6 +108,9 @@ func (s *Handlers) AccountRoutes() []rest.Route {
 			Action: "cardOrder.stopRenewing"},
 		{Pattern: "POST /v1/card_orders/{order}:dismiss", Scope: account.PeopleWrite, Handle: s.changeCardOrder((*cards.Service).Dismiss),
 			Action: "cardOrder.dismiss"},
+		// cards_renewals.go
+		{Pattern: "POST /v1/passes/{contract}:stopRenewals", Scope: account.PeopleWrite, Handle: s.ownCollection(s.stopRenewals),
+			Action: "passes.stopRenewals"},
 		// cards_sales.go
 		{Pattern: "GET /v1/passes/{contract}/card_sales", Scope: account.VideosRead, Handle: s.ownCollection(s.listCardSales)},
 		{Pattern: "POST /v1/passes/{contract}/card_sales", Scope: account.VideosWrite, Handle: s.ownCollection(withBody(s.sellByCard)),

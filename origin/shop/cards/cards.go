@@ -56,8 +56,9 @@ type Service struct {
 	attempts  quota.Counter // the unpaid checkouts, by network address
 
 	settler      *due.Scheduler[string] // of the triggers
-	failures     atomic.Int64           // of triggers, since the last success
+	failures     atomic.Int64           // of triggers and stops, since the last success
 	reconciler   *due.Scheduler[string] // of the pending orders
+	stopper      *due.Scheduler[string] // of the stops
 	changes      sync.Map               // has each passes.Change that the reconciler has yet to see
 	pollNow      due.Signal
 	hasPolled    atomic.Bool   // the first poll has ended, with any result
@@ -77,6 +78,7 @@ type Service struct {
 	byToken    map[tokenRef]string // the values of order.PassOrder
 	pending    map[string]*waiting // the orders that are neither finished nor abandoned, by id
 	flagged    map[string]bool     // those that need attention
+	stops      map[string]bool     // those whose renewals are to be stopped
 	triggers   map[string]*trigger
 	seen       map[string]time.Time     // the events that have become triggers, and when Stripe made them
 	busy       map[string]chan struct{} // the passes that are locked; each is closed at the unlock
@@ -100,6 +102,7 @@ const (
 	orderRows     = "order/"
 	problemRows   = "problem/"
 	triggerRows   = "trigger/"
+	stopRows      = "stop/"
 	rowsPerChange = 500 // keeps a transaction below the database's limit
 )
 
@@ -116,10 +119,12 @@ func Open(cfg Config) (*Service, error) {
 		sales: map[string]Sale{}, orders: map[string]order{}, byRef: map[string]string{}, byPass: index{}, byReplaced: index{},
 		byToken: map[tokenRef]string{}, flagged: map[string]bool{}, problems: map[string]string{},
 		pending: map[string]*waiting{}, triggers: map[string]*trigger{}, seen: map[string]time.Time{},
-		busy: map[string]chan struct{}{}, holds: map[string]hold{}}
+		busy: map[string]chan struct{}{}, holds: map[string]hold{}, stops: map[string]bool{}}
 	s.noteCaughtUp = sync.OnceFunc(func() { close(s.caughtUp) })
 	s.settler = due.New(due.Config[string]{Tasks: s.triggerTasks, Width: atOnce, Retry: due.Backoff{Min: minPause, Max: maxPause}})
 	s.reconciler = due.New(due.Config[string]{Tasks: s.orderTasks, Width: atOnce, Retry: due.Backoff{Min: minPause, Max: time.Minute}})
+	s.stopper = due.New(due.Config[string]{Tasks: s.stopTasks, Width: stopsAtOnce, Retry: due.Backoff{Min: minPause, Max: maxPause},
+		Rescan: time.Minute}) // notices a new key
 	cfg.Passes.Checkouts.OnChange(s.noteChange)
 
 	err := s.cfg.Store.ScanAll(func(key, value []byte) (bool, error) {
@@ -138,6 +143,7 @@ func (s *Service) Run(ctx context.Context) error {
 	var all sync.WaitGroup
 	all.Go(func() { s.settler.Run(ctx) })
 	all.Go(func() { s.reconciler.Run(ctx) })
+	all.Go(func() { s.stopper.Run(ctx) })
 	all.Go(func() { due.Repeat(ctx, due.Backoff{Min: minPause, Max: every}, s.pollNow, s.pollIfConnected) })
 	all.Go(func() { due.Repeat(ctx, due.Backoff{Min: every, Max: every}, nil, s.review) })
 	all.Wait()
@@ -166,6 +172,8 @@ func (s *Service) load(key string, value []byte) (err error) {
 		var problem string
 		err = json.Unmarshal(value, &problem)
 		s.problems[strings.TrimPrefix(key, problemRows)] = problem
+	case strings.HasPrefix(key, stopRows):
+		s.stops[strings.TrimPrefix(key, stopRows)] = true
 	case strings.HasPrefix(key, triggerRows):
 		s.triggers[strings.TrimPrefix(key, triggerRows)] = &trigger{since: time.Now()}
 	}

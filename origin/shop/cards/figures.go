@@ -36,6 +36,7 @@ type Members struct {
 	New           int  `json:"new"`
 	Cancellations int  `json:"cancellations"`
 	MonthlyIncome Sums `json:"monthly_income"`
+	Renewals
 }
 
 // Figures sums up the orders of a collection. With a live key, it leaves out those that were paid with test cards.
@@ -62,6 +63,7 @@ func (s *Service) Figures(contract model.Address) Figures {
 		}
 	}
 
+	members.Renewals = s.Renewals(contract)
 	out.Problem = s.whyNotSelling(contract)
 	return out
 }

@@ -20,6 +20,7 @@ const (
 	pollWork     = "poll"
 	checkoutWork = "checkout/" // and the id of a sale
 	passWork     = "pass/"     // and a PassOrder
+	stopWork     = "stop/"     // and the id of an order
 )
 
 // problemsShown limits the different problems in a Status.

@@ -129,7 +129,12 @@ func (s *Service) triggerTasks(yield func(due.Task[string]) bool) {
 
 func (s *Service) runTrigger(ctx context.Context, about string, version int) due.Result {
 	err := s.finishTrigger(about, version, s.settleAbout(ctx, about))
-	s.noteResult(ctx, about, err)
+	return s.resultOf(ctx, about, err)
+}
+
+// resultOf notes how some work with Stripe has ended, and tells its scheduler how to go on.
+func (s *Service) resultOf(ctx context.Context, work string, err error) due.Result {
+	s.noteResult(ctx, work, err)
 
 	if err == nil {
 		s.failures.Store(0)

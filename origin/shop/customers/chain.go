@@ -77,13 +77,13 @@ func (c *chainCache) state() (_ chainView, age time.Duration, refreshed <-chan s
 	return c.latest, c.cfg.Now().Sub(c.endedAt), c.refreshed
 }
 
-// view returns the latest view, which is not complete if it is too old.
-func (c *chainCache) view(ctx context.Context, patience time.Duration) chainView {
+// view returns the latest view, which is not complete if it is older than maxAge.
+func (c *chainCache) view(ctx context.Context, maxAge, patience time.Duration) chainView {
 	v, age, refreshed := c.state()
 	if age > freshFor {
 		c.wanted.Wake()
 	}
-	if age <= usableFor {
+	if age <= maxAge {
 		return v
 	}
 	ctx, cancel := context.WithTimeout(ctx, patience)

@@ -29,7 +29,8 @@ type Pass struct {
 	lowerCase string
 }
 
-func newPass(ref model.TokenRef, name string) *Pass {
+// NewPass describes a contract.
+func NewPass(ref model.TokenRef, name string) *Pass {
 	return &Pass{Chain: ref.Chain, Contract: evm.Checksum(ref.Contract), Name: name, address: ref.Contract, lowerCase: ref.Contract.String()}
 }
 
@@ -49,6 +50,11 @@ type Holding struct {
 
 	order  *passes.Promise // nil unless it was ordered
 	former []model.Wallet
+}
+
+// Ref returns its token.
+func (h *Holding) Ref() model.TokenRef {
+	return model.TokenRef{Chain: h.Chain, Contract: h.address, ID: h.Token}
 }
 
 // WasIn reports whether the pass is in a wallet, or was moved out of it.

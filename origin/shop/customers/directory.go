@@ -90,8 +90,16 @@ type List struct {
 
 // All returns all customers. It waits up to patience if what it knows about the chain is old.
 func (d *Directory) All(ctx context.Context, patience time.Duration) (List, error) {
-	const op = "origin/shop/customers.All"
-	chain := d.chain.view(ctx, patience)
+	return d.list(ctx, d.chain.view(ctx, usableFor, patience))
+}
+
+// Current is All for a caller that asks only once, and so must not miss the last minute's sales on the chain.
+func (d *Directory) Current(ctx context.Context, patience time.Duration) (List, error) {
+	return d.list(ctx, d.chain.view(ctx, freshFor, patience))
+}
+
+func (d *Directory) list(ctx context.Context, chain chainView) (List, error) {
+	const op = "origin/shop/customers.list"
 	select {
 	case d.joins <- struct{}{}:
 		defer func() { <-d.joins }()
@@ -110,7 +118,7 @@ func (d *Directory) holdings(chain chainView) (all []*Holding, complete bool) {
 	now := d.cfg.Now()
 	for _, c := range ownCollections(d.cfg) {
 		ref := model.TokenRef{Chain: c.Chain, Contract: c.Contract}
-		some, known := chain.contracts[ref].join(newPass(ref, c.Name), d.cfg.Collections.Promises(c.Contract), now)
+		some, known := chain.contracts[ref].join(NewPass(ref, c.Name), d.cfg.Collections.Promises(c.Contract), now)
 		if len(all)+len(some) > maxHoldings {
 			return all, false
 		}
@@ -118,7 +126,7 @@ func (d *Directory) holdings(chain chainView) (all []*Holding, complete bool) {
 		complete = complete && known
 	}
 	for _, ref := range chain.others {
-		some, _ := chain.contracts[ref].join(newPass(ref, ""), nil, now)
+		some, _ := chain.contracts[ref].join(NewPass(ref, ""), nil, now)
 		if len(all)+len(some) > maxHoldings {
 			return all, false
 		}

@@ -277,6 +277,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/passes/{contract}:stopRenewals": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Stop charging all present members of a pass, who keep the time that is paid for. Its prices stay on sale
+         * @description The work goes on in the background, also after a restart, until members.stopping of its sales by card is 0.
+         */
+        post: operations["stopRenewals"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/card_orders/{order}:dismiss": {
         parameters: {
             query?: never;
@@ -881,6 +901,23 @@ export interface paths {
          * @description It compares the rules and reads no chain, so a new way in counts even if nobody has it yet.
          */
         post: operations["compareGate"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/videos:countLoss": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Count the paying customers from whom a change would take a video. It changes nothing */
+        post: operations["countLoss"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3546,6 +3583,19 @@ export interface components {
             /** @description Use all videos of this series, instead of videos. */
             series?: string;
         };
+        CountLossRequest: {
+            /**
+             * @description For a move into a series, use set_gate with the gate of that series.
+             * @enum {string}
+             */
+            action: "delete" | "unpublish" | "postpone" | "set_gate";
+            /** @description Up to 200. Drafts and unknown ids do not count. */
+            videos?: string[];
+            /** @description Use all videos of this series, instead of videos. */
+            series?: string;
+            /** @description The new gate, for set_gate. */
+            gate?: components["schemas"]["Gate"];
+        };
         DescribeGateRequest: {
             gate?: components["schemas"]["Gate"];
             /** @description Use the gate of this video, instead of gate. */
@@ -3857,6 +3907,8 @@ export interface components {
             to_seconds?: number;
             /** @description By default, that of the video with "(clip)". */
             title?: components["schemas"]["Title"];
+            /** @description Put the clip into this series, with its gate and without the video's offer. A clip of the whole video is then a copy, which keeps the title, the description and the poster. */
+            series?: string;
         };
         MakeTrailerRequest: {
             /** @description The length of the trailer. */
@@ -4091,6 +4143,10 @@ export interface components {
             cancellations: number;
             /** @description The prices of those that will renew, with a twelfth of a yearly one, before discounts and fees. One for each currency. */
             monthly_income: string[];
+            /** @description Those that will be charged again, without those that are being stopped. */
+            renewing: number;
+            /** @description Those whose renewal is to be stopped, which Stripe has yet to confirm. */
+            stopping: number;
         };
         /** @description An order that was paid by card. Its buyer is in the claim link with its token id. */
         CardOrder: {
@@ -4160,6 +4216,10 @@ export interface components {
             card_orders: components["schemas"]["CardOrder"][];
             total: number;
             next_page_token?: string;
+        };
+        /** @description How many memberships are being stopped. */
+        StopRenewalsResponse: {
+            stopping: number;
         };
         /** @description A chain, as its watchers report it. */
         Chain: {
@@ -5097,6 +5157,32 @@ export interface components {
             published: number;
             /** @description The gate is public. */
             everybody: boolean;
+        };
+        /** @description What a change would take away. */
+        CountLossResponse: {
+            /** @description Those who have paid for one of the videos, and have no pass that would still open it. */
+            customers: number;
+            /** @description False if not all holders could be read. Then 0 customers does not mean that nobody loses a video. */
+            exact: boolean;
+            emptied_passes: components["schemas"]["EmptiedPass"][];
+            /** @description For delete: the copies and clips that would fail, because they have yet to read one of the videos. */
+            unfinished_copies: number;
+        };
+        /** @description A pass that would lose its last video, and is on sale or has members who renew. */
+        EmptiedPass: {
+            contract: components["schemas"]["Address"];
+            name: string;
+            prices: components["schemas"]["OpenPrice"][];
+            /** @description Its sales on the chain, whose contracts stay open until they are ended. */
+            chain_sales: number;
+            /** @description The members who would go on paying. */
+            renewing: number;
+        };
+        /** @description The price of an open sale by card. */
+        OpenPrice: {
+            price: string;
+            /** @enum {string} */
+            every?: "month" | "year";
         };
         /** @description The number of wallets, and the blocks at which it holds. */
         CountGateResponse: {
@@ -7952,6 +8038,32 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    stopRenewals: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                contract: components["schemas"]["Address"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description How many memberships are being stopped. */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StopRenewalsResponse"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     dismissCardOrder: {
         parameters: {
             query?: never;
@@ -9026,6 +9138,31 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["CompareGateResponse"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    countLoss: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CountLossRequest"];
+            };
+        };
+        responses: {
+            /** @description What a change would take away. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CountLossResponse"];
                 };
             };
             default: components["responses"]["Problem"];

@@ -364,6 +364,10 @@ type CardMembers struct {
 	Cancellations int32 `protobuf:"varint,4,opt,name=cancellations,proto3" json:"cancellations,omitempty"`
 	// The prices of those that will renew, with a twelfth of a yearly one, before discounts and fees. One for each currency.
 	MonthlyIncome []string `protobuf:"bytes,5,rep,name=monthly_income,json=monthlyIncome,proto3" json:"monthly_income,omitempty"`
+	// Those that will be charged again, without those that are being stopped.
+	Renewing int32 `protobuf:"varint,6,opt,name=renewing,proto3" json:"renewing,omitempty"`
+	// Those whose renewal is to be stopped, which Stripe has yet to confirm.
+	Stopping      int32 `protobuf:"varint,7,opt,name=stopping,proto3" json:"stopping,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -431,6 +435,20 @@ func (x *CardMembers) GetMonthlyIncome() []string {
 		return x.MonthlyIncome
 	}
 	return nil
+}
+
+func (x *CardMembers) GetRenewing() int32 {
+	if x != nil {
+		return x.Renewing
+	}
+	return 0
+}
+
+func (x *CardMembers) GetStopping() int32 {
+	if x != nil {
+		return x.Stopping
+	}
+	return 0
 }
 
 // An order that was paid by card. Its buyer is in the claim link with its token id.
@@ -1448,6 +1466,95 @@ func (x *DismissCardOrderRequest) GetOrder() string {
 	return ""
 }
 
+type StopRenewalsRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Contract      string                 `protobuf:"bytes,1,opt,name=contract,proto3" json:"contract,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *StopRenewalsRequest) Reset() {
+	*x = StopRenewalsRequest{}
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[19]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *StopRenewalsRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*StopRenewalsRequest) ProtoMessage() {}
+
+func (x *StopRenewalsRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[19]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use StopRenewalsRequest.ProtoReflect.Descriptor instead.
+func (*StopRenewalsRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{19}
+}
+
+func (x *StopRenewalsRequest) GetContract() string {
+	if x != nil {
+		return x.Contract
+	}
+	return ""
+}
+
+// How many memberships are being stopped.
+type StopRenewalsResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Stopping      int32                  `protobuf:"varint,1,opt,name=stopping,proto3" json:"stopping,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *StopRenewalsResponse) Reset() {
+	*x = StopRenewalsResponse{}
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[20]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *StopRenewalsResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*StopRenewalsResponse) ProtoMessage() {}
+
+func (x *StopRenewalsResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[20]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use StopRenewalsResponse.ProtoReflect.Descriptor instead.
+func (*StopRenewalsResponse) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{20}
+}
+
+func (x *StopRenewalsResponse) GetStopping() int32 {
+	if x != nil {
+		return x.Stopping
+	}
+	return 0
+}
+
 var File_streamgate_api_v1_card_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_card_proto_rawDesc = "" +
@@ -1506,13 +1613,15 @@ const file_streamgate_api_v1_card_proto_rawDesc = "" +
 	"_no_resaleB\x12\n" +
 	"\x10_promotion_codesB\v\n" +
 	"\t_ended_atB\x0f\n" +
-	"\r_replaced_url\"\x9d\x01\n" +
+	"\r_replaced_url\"\xd5\x01\n" +
 	"\vCardMembers\x12\x14\n" +
 	"\x05count\x18\x01 \x01(\x05R\x05count\x12\x19\n" +
 	"\bpast_due\x18\x02 \x01(\x05R\apastDue\x12\x10\n" +
 	"\x03new\x18\x03 \x01(\x05R\x03new\x12$\n" +
 	"\rcancellations\x18\x04 \x01(\x05R\rcancellations\x12%\n" +
-	"\x0emonthly_income\x18\x05 \x03(\tR\rmonthlyIncome\"\xa8\x05\n" +
+	"\x0emonthly_income\x18\x05 \x03(\tR\rmonthlyIncome\x12\x1a\n" +
+	"\brenewing\x18\x06 \x01(\x05R\brenewing\x12\x1a\n" +
+	"\bstopping\x18\a \x01(\x05R\bstopping\"\xa8\x05\n" +
 	"\tCardOrder\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04sale\x18\x02 \x01(\tR\x04sale\x12)\n" +
@@ -1625,7 +1734,12 @@ const file_streamgate_api_v1_card_proto_rawDesc = "" +
 	"\x1cStopRenewingCardOrderRequest\x12\x14\n" +
 	"\x05order\x18\x01 \x01(\tR\x05order\"/\n" +
 	"\x17DismissCardOrderRequest\x12\x14\n" +
-	"\x05order\x18\x01 \x01(\tR\x05order2\x87\v\n" +
+	"\x05order\x18\x01 \x01(\tR\x05order\"@\n" +
+	"\x13StopRenewalsRequest\x12)\n" +
+	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aAddressR\bcontract\"2\n" +
+	"\x14StopRenewalsResponse\x12\x1a\n" +
+	"\bstopping\x18\x01 \x01(\x05R\bstopping2\x9c\f\n" +
 	"\vCardService\x12[\n" +
 	"\bGetCards\x12\".streamgate.api.v1.GetCardsRequest\x1a\x18.streamgate.api.v1.Cards\"\x11\x82\xd3\xe4\x93\x02\v\x12\t/v1/cards\x12l\n" +
 	"\fConnectCards\x12&.streamgate.api.v1.ConnectCardsRequest\x1a\x18.streamgate.api.v1.Cards\"\x1a\x8a\xe7\x18\x02 \x01\x82\xd3\xe4\x93\x02\x0e:\x01*\x1a\t/v1/cards\x12g\n" +
@@ -1637,7 +1751,8 @@ const file_streamgate_api_v1_card_proto_rawDesc = "" +
 	"\x0eListCardOrders\x12(.streamgate.api.v1.ListCardOrdersRequest\x1a).streamgate.api.v1.ListCardOrdersResponse\"\x17\x82\xd3\xe4\x93\x02\x11\x12\x0f/v1/card_orders\x12\x82\x01\n" +
 	"\x0fRefundCardOrder\x12).streamgate.api.v1.RefundCardOrderRequest\x1a\x1c.streamgate.api.v1.CardOrder\"&\x82\xd3\xe4\x93\x02 \"\x1e/v1/card_orders/{order}:refund\x12\x82\x01\n" +
 	"\x0fSettleCardOrder\x12).streamgate.api.v1.SettleCardOrderRequest\x1a\x1c.streamgate.api.v1.CardOrder\"&\x82\xd3\xe4\x93\x02 \"\x1e/v1/card_orders/{order}:settle\x12\x94\x01\n" +
-	"\x15StopRenewingCardOrder\x12/.streamgate.api.v1.StopRenewingCardOrderRequest\x1a\x1c.streamgate.api.v1.CardOrder\",\x82\xd3\xe4\x93\x02&\"$/v1/card_orders/{order}:stopRenewing\x12\x85\x01\n" +
+	"\x15StopRenewingCardOrder\x12/.streamgate.api.v1.StopRenewingCardOrderRequest\x1a\x1c.streamgate.api.v1.CardOrder\",\x82\xd3\xe4\x93\x02&\"$/v1/card_orders/{order}:stopRenewing\x12\x92\x01\n" +
+	"\fStopRenewals\x12&.streamgate.api.v1.StopRenewalsRequest\x1a'.streamgate.api.v1.StopRenewalsResponse\"1\x8a\xe7\x18\x03\b\xca\x01\x82\xd3\xe4\x93\x02$\"\"/v1/passes/{contract}:stopRenewals\x12\x85\x01\n" +
 	"\x10DismissCardOrder\x12*.streamgate.api.v1.DismissCardOrderRequest\x1a\x1c.streamgate.api.v1.CardOrder\"'\x82\xd3\xe4\x93\x02!\"\x1f/v1/card_orders/{order}:dismiss\x1a\n" +
 	"\x8a\xe7\x18\x06passesB\x84\x01\x8a\xe7\x18@\n" +
 	"\x0eCardOrderState\x1a.\x12,paid fulfilled unfulfilled refunded disputedZ>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
@@ -1654,7 +1769,7 @@ func file_streamgate_api_v1_card_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_card_proto_rawDescData
 }
 
-var file_streamgate_api_v1_card_proto_msgTypes = make([]protoimpl.MessageInfo, 19)
+var file_streamgate_api_v1_card_proto_msgTypes = make([]protoimpl.MessageInfo, 21)
 var file_streamgate_api_v1_card_proto_goTypes = []any{
 	(*Cards)(nil),                        // 0: streamgate.api.v1.Cards
 	(*StripeAccount)(nil),                // 1: streamgate.api.v1.StripeAccount
@@ -1675,22 +1790,24 @@ var file_streamgate_api_v1_card_proto_goTypes = []any{
 	(*SettleCardOrderRequest)(nil),       // 16: streamgate.api.v1.SettleCardOrderRequest
 	(*StopRenewingCardOrderRequest)(nil), // 17: streamgate.api.v1.StopRenewingCardOrderRequest
 	(*DismissCardOrderRequest)(nil),      // 18: streamgate.api.v1.DismissCardOrderRequest
-	(*timestamppb.Timestamp)(nil),        // 19: google.protobuf.Timestamp
-	(*fieldmaskpb.FieldMask)(nil),        // 20: google.protobuf.FieldMask
-	(*emptypb.Empty)(nil),                // 21: google.protobuf.Empty
+	(*StopRenewalsRequest)(nil),          // 19: streamgate.api.v1.StopRenewalsRequest
+	(*StopRenewalsResponse)(nil),         // 20: streamgate.api.v1.StopRenewalsResponse
+	(*timestamppb.Timestamp)(nil),        // 21: google.protobuf.Timestamp
+	(*fieldmaskpb.FieldMask)(nil),        // 22: google.protobuf.FieldMask
+	(*emptypb.Empty)(nil),                // 23: google.protobuf.Empty
 }
 var file_streamgate_api_v1_card_proto_depIdxs = []int32{
 	1,  // 0: streamgate.api.v1.Cards.account:type_name -> streamgate.api.v1.StripeAccount
-	19, // 1: streamgate.api.v1.Cards.polled_at:type_name -> google.protobuf.Timestamp
-	19, // 2: streamgate.api.v1.StripeAccount.connected_at:type_name -> google.protobuf.Timestamp
-	19, // 3: streamgate.api.v1.CardSale.created_at:type_name -> google.protobuf.Timestamp
-	19, // 4: streamgate.api.v1.CardSale.ended_at:type_name -> google.protobuf.Timestamp
-	19, // 5: streamgate.api.v1.CardOrder.created_at:type_name -> google.protobuf.Timestamp
+	21, // 1: streamgate.api.v1.Cards.polled_at:type_name -> google.protobuf.Timestamp
+	21, // 2: streamgate.api.v1.StripeAccount.connected_at:type_name -> google.protobuf.Timestamp
+	21, // 3: streamgate.api.v1.CardSale.created_at:type_name -> google.protobuf.Timestamp
+	21, // 4: streamgate.api.v1.CardSale.ended_at:type_name -> google.protobuf.Timestamp
+	21, // 5: streamgate.api.v1.CardOrder.created_at:type_name -> google.protobuf.Timestamp
 	5,  // 6: streamgate.api.v1.CardOrder.membership:type_name -> streamgate.api.v1.Membership
-	19, // 7: streamgate.api.v1.Membership.paid_until:type_name -> google.protobuf.Timestamp
+	21, // 7: streamgate.api.v1.Membership.paid_until:type_name -> google.protobuf.Timestamp
 	2,  // 8: streamgate.api.v1.ListCardSalesResponse.card_sales:type_name -> streamgate.api.v1.CardSale
 	3,  // 9: streamgate.api.v1.ListCardSalesResponse.members:type_name -> streamgate.api.v1.CardMembers
-	20, // 10: streamgate.api.v1.ListCardOrdersRequest.fields:type_name -> google.protobuf.FieldMask
+	22, // 10: streamgate.api.v1.ListCardOrdersRequest.fields:type_name -> google.protobuf.FieldMask
 	4,  // 11: streamgate.api.v1.ListCardOrdersResponse.card_orders:type_name -> streamgate.api.v1.CardOrder
 	6,  // 12: streamgate.api.v1.CardService.GetCards:input_type -> streamgate.api.v1.GetCardsRequest
 	7,  // 13: streamgate.api.v1.CardService.ConnectCards:input_type -> streamgate.api.v1.ConnectCardsRequest
@@ -1702,20 +1819,22 @@ var file_streamgate_api_v1_card_proto_depIdxs = []int32{
 	15, // 19: streamgate.api.v1.CardService.RefundCardOrder:input_type -> streamgate.api.v1.RefundCardOrderRequest
 	16, // 20: streamgate.api.v1.CardService.SettleCardOrder:input_type -> streamgate.api.v1.SettleCardOrderRequest
 	17, // 21: streamgate.api.v1.CardService.StopRenewingCardOrder:input_type -> streamgate.api.v1.StopRenewingCardOrderRequest
-	18, // 22: streamgate.api.v1.CardService.DismissCardOrder:input_type -> streamgate.api.v1.DismissCardOrderRequest
-	0,  // 23: streamgate.api.v1.CardService.GetCards:output_type -> streamgate.api.v1.Cards
-	0,  // 24: streamgate.api.v1.CardService.ConnectCards:output_type -> streamgate.api.v1.Cards
-	21, // 25: streamgate.api.v1.CardService.DisconnectCards:output_type -> google.protobuf.Empty
-	10, // 26: streamgate.api.v1.CardService.ListCardSales:output_type -> streamgate.api.v1.ListCardSalesResponse
-	2,  // 27: streamgate.api.v1.CardService.SellByCard:output_type -> streamgate.api.v1.CardSale
-	21, // 28: streamgate.api.v1.CardService.EndCardSale:output_type -> google.protobuf.Empty
-	14, // 29: streamgate.api.v1.CardService.ListCardOrders:output_type -> streamgate.api.v1.ListCardOrdersResponse
-	4,  // 30: streamgate.api.v1.CardService.RefundCardOrder:output_type -> streamgate.api.v1.CardOrder
-	4,  // 31: streamgate.api.v1.CardService.SettleCardOrder:output_type -> streamgate.api.v1.CardOrder
-	4,  // 32: streamgate.api.v1.CardService.StopRenewingCardOrder:output_type -> streamgate.api.v1.CardOrder
-	4,  // 33: streamgate.api.v1.CardService.DismissCardOrder:output_type -> streamgate.api.v1.CardOrder
-	23, // [23:34] is the sub-list for method output_type
-	12, // [12:23] is the sub-list for method input_type
+	19, // 22: streamgate.api.v1.CardService.StopRenewals:input_type -> streamgate.api.v1.StopRenewalsRequest
+	18, // 23: streamgate.api.v1.CardService.DismissCardOrder:input_type -> streamgate.api.v1.DismissCardOrderRequest
+	0,  // 24: streamgate.api.v1.CardService.GetCards:output_type -> streamgate.api.v1.Cards
+	0,  // 25: streamgate.api.v1.CardService.ConnectCards:output_type -> streamgate.api.v1.Cards
+	23, // 26: streamgate.api.v1.CardService.DisconnectCards:output_type -> google.protobuf.Empty
+	10, // 27: streamgate.api.v1.CardService.ListCardSales:output_type -> streamgate.api.v1.ListCardSalesResponse
+	2,  // 28: streamgate.api.v1.CardService.SellByCard:output_type -> streamgate.api.v1.CardSale
+	23, // 29: streamgate.api.v1.CardService.EndCardSale:output_type -> google.protobuf.Empty
+	14, // 30: streamgate.api.v1.CardService.ListCardOrders:output_type -> streamgate.api.v1.ListCardOrdersResponse
+	4,  // 31: streamgate.api.v1.CardService.RefundCardOrder:output_type -> streamgate.api.v1.CardOrder
+	4,  // 32: streamgate.api.v1.CardService.SettleCardOrder:output_type -> streamgate.api.v1.CardOrder
+	4,  // 33: streamgate.api.v1.CardService.StopRenewingCardOrder:output_type -> streamgate.api.v1.CardOrder
+	20, // 34: streamgate.api.v1.CardService.StopRenewals:output_type -> streamgate.api.v1.StopRenewalsResponse
+	4,  // 35: streamgate.api.v1.CardService.DismissCardOrder:output_type -> streamgate.api.v1.CardOrder
+	24, // [24:36] is the sub-list for method output_type
+	12, // [12:24] is the sub-list for method input_type
 	12, // [12:12] is the sub-list for extension type_name
 	12, // [12:12] is the sub-list for extension extendee
 	0,  // [0:12] is the sub-list for field type_name
@@ -1740,7 +1859,7 @@ func file_streamgate_api_v1_card_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_card_proto_rawDesc), len(file_streamgate_api_v1_card_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   19,
+			NumMessages:   21,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

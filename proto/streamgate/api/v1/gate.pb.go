@@ -1150,6 +1150,282 @@ func (x *CompareGateResponse) GetEverybody() bool {
 	return false
 }
 
+type CountLossRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// For a move into a series, use set_gate with the gate of that series.
+	Action string `protobuf:"bytes,1,opt,name=action,proto3" json:"action,omitempty"`
+	// Up to 200. Drafts and unknown ids do not count.
+	Videos []string `protobuf:"bytes,2,rep,name=videos,proto3" json:"videos,omitempty"`
+	// Use all videos of this series, instead of videos.
+	Series string `protobuf:"bytes,3,opt,name=series,proto3" json:"series,omitempty"`
+	// The new gate, for set_gate.
+	Gate          *Gate `protobuf:"bytes,4,opt,name=gate,proto3" json:"gate,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CountLossRequest) Reset() {
+	*x = CountLossRequest{}
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[15]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CountLossRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CountLossRequest) ProtoMessage() {}
+
+func (x *CountLossRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[15]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CountLossRequest.ProtoReflect.Descriptor instead.
+func (*CountLossRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_gate_proto_rawDescGZIP(), []int{15}
+}
+
+func (x *CountLossRequest) GetAction() string {
+	if x != nil {
+		return x.Action
+	}
+	return ""
+}
+
+func (x *CountLossRequest) GetVideos() []string {
+	if x != nil {
+		return x.Videos
+	}
+	return nil
+}
+
+func (x *CountLossRequest) GetSeries() string {
+	if x != nil {
+		return x.Series
+	}
+	return ""
+}
+
+func (x *CountLossRequest) GetGate() *Gate {
+	if x != nil {
+		return x.Gate
+	}
+	return nil
+}
+
+// What a change would take away.
+type CountLossResponse struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Those who have paid for one of the videos, and have no pass that would still open it.
+	Customers int32 `protobuf:"varint,1,opt,name=customers,proto3" json:"customers,omitempty"`
+	// False if not all holders could be read. Then 0 customers does not mean that nobody loses a video.
+	Exact         bool           `protobuf:"varint,2,opt,name=exact,proto3" json:"exact,omitempty"`
+	EmptiedPasses []*EmptiedPass `protobuf:"bytes,3,rep,name=emptied_passes,json=emptiedPasses,proto3" json:"emptied_passes,omitempty"`
+	// For delete: the copies and clips that would fail, because they have yet to read one of the videos.
+	UnfinishedCopies int32 `protobuf:"varint,4,opt,name=unfinished_copies,json=unfinishedCopies,proto3" json:"unfinished_copies,omitempty"`
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
+}
+
+func (x *CountLossResponse) Reset() {
+	*x = CountLossResponse{}
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[16]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CountLossResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CountLossResponse) ProtoMessage() {}
+
+func (x *CountLossResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[16]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CountLossResponse.ProtoReflect.Descriptor instead.
+func (*CountLossResponse) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_gate_proto_rawDescGZIP(), []int{16}
+}
+
+func (x *CountLossResponse) GetCustomers() int32 {
+	if x != nil {
+		return x.Customers
+	}
+	return 0
+}
+
+func (x *CountLossResponse) GetExact() bool {
+	if x != nil {
+		return x.Exact
+	}
+	return false
+}
+
+func (x *CountLossResponse) GetEmptiedPasses() []*EmptiedPass {
+	if x != nil {
+		return x.EmptiedPasses
+	}
+	return nil
+}
+
+func (x *CountLossResponse) GetUnfinishedCopies() int32 {
+	if x != nil {
+		return x.UnfinishedCopies
+	}
+	return 0
+}
+
+// A pass that would lose its last video, and is on sale or has members who renew.
+type EmptiedPass struct {
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	Contract string                 `protobuf:"bytes,1,opt,name=contract,proto3" json:"contract,omitempty"`
+	Name     string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
+	Prices   []*OpenPrice           `protobuf:"bytes,3,rep,name=prices,proto3" json:"prices,omitempty"`
+	// Its sales on the chain, whose contracts stay open until they are ended.
+	ChainSales int32 `protobuf:"varint,4,opt,name=chain_sales,json=chainSales,proto3" json:"chain_sales,omitempty"`
+	// The members who would go on paying.
+	Renewing      int32 `protobuf:"varint,5,opt,name=renewing,proto3" json:"renewing,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *EmptiedPass) Reset() {
+	*x = EmptiedPass{}
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[17]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *EmptiedPass) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*EmptiedPass) ProtoMessage() {}
+
+func (x *EmptiedPass) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[17]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use EmptiedPass.ProtoReflect.Descriptor instead.
+func (*EmptiedPass) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_gate_proto_rawDescGZIP(), []int{17}
+}
+
+func (x *EmptiedPass) GetContract() string {
+	if x != nil {
+		return x.Contract
+	}
+	return ""
+}
+
+func (x *EmptiedPass) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *EmptiedPass) GetPrices() []*OpenPrice {
+	if x != nil {
+		return x.Prices
+	}
+	return nil
+}
+
+func (x *EmptiedPass) GetChainSales() int32 {
+	if x != nil {
+		return x.ChainSales
+	}
+	return 0
+}
+
+func (x *EmptiedPass) GetRenewing() int32 {
+	if x != nil {
+		return x.Renewing
+	}
+	return 0
+}
+
+// The price of an open sale by card.
+type OpenPrice struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Price         string                 `protobuf:"bytes,1,opt,name=price,proto3" json:"price,omitempty"`
+	Every         *string                `protobuf:"bytes,2,opt,name=every,proto3,oneof" json:"every,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *OpenPrice) Reset() {
+	*x = OpenPrice{}
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[18]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *OpenPrice) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*OpenPrice) ProtoMessage() {}
+
+func (x *OpenPrice) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[18]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use OpenPrice.ProtoReflect.Descriptor instead.
+func (*OpenPrice) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_gate_proto_rawDescGZIP(), []int{18}
+}
+
+func (x *OpenPrice) GetPrice() string {
+	if x != nil {
+		return x.Price
+	}
+	return ""
+}
+
+func (x *OpenPrice) GetEvery() string {
+	if x != nil && x.Every != nil {
+		return *x.Every
+	}
+	return ""
+}
+
 type CountGateRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Gate  *Gate                  `protobuf:"bytes,1,opt,name=gate,proto3" json:"gate,omitempty"`
@@ -1161,7 +1437,7 @@ type CountGateRequest struct {
 
 func (x *CountGateRequest) Reset() {
 	*x = CountGateRequest{}
-	mi := &file_streamgate_api_v1_gate_proto_msgTypes[15]
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1173,7 +1449,7 @@ func (x *CountGateRequest) String() string {
 func (*CountGateRequest) ProtoMessage() {}
 
 func (x *CountGateRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_gate_proto_msgTypes[15]
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1186,7 +1462,7 @@ func (x *CountGateRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CountGateRequest.ProtoReflect.Descriptor instead.
 func (*CountGateRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_gate_proto_rawDescGZIP(), []int{15}
+	return file_streamgate_api_v1_gate_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *CountGateRequest) GetGate() *Gate {
@@ -1229,7 +1505,7 @@ type CountGateResponse struct {
 
 func (x *CountGateResponse) Reset() {
 	*x = CountGateResponse{}
-	mi := &file_streamgate_api_v1_gate_proto_msgTypes[16]
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1241,7 +1517,7 @@ func (x *CountGateResponse) String() string {
 func (*CountGateResponse) ProtoMessage() {}
 
 func (x *CountGateResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_gate_proto_msgTypes[16]
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1254,7 +1530,7 @@ func (x *CountGateResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CountGateResponse.ProtoReflect.Descriptor instead.
 func (*CountGateResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_gate_proto_rawDescGZIP(), []int{16}
+	return file_streamgate_api_v1_gate_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *CountGateResponse) GetWallets() uint64 {
@@ -1338,7 +1614,7 @@ type DescribeGateRequest struct {
 
 func (x *DescribeGateRequest) Reset() {
 	*x = DescribeGateRequest{}
-	mi := &file_streamgate_api_v1_gate_proto_msgTypes[17]
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1350,7 +1626,7 @@ func (x *DescribeGateRequest) String() string {
 func (*DescribeGateRequest) ProtoMessage() {}
 
 func (x *DescribeGateRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_gate_proto_msgTypes[17]
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1363,7 +1639,7 @@ func (x *DescribeGateRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeGateRequest.ProtoReflect.Descriptor instead.
 func (*DescribeGateRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_gate_proto_rawDescGZIP(), []int{17}
+	return file_streamgate_api_v1_gate_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *DescribeGateRequest) GetGate() *Gate {
@@ -1391,7 +1667,7 @@ type DescribeGateResponse struct {
 
 func (x *DescribeGateResponse) Reset() {
 	*x = DescribeGateResponse{}
-	mi := &file_streamgate_api_v1_gate_proto_msgTypes[18]
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1403,7 +1679,7 @@ func (x *DescribeGateResponse) String() string {
 func (*DescribeGateResponse) ProtoMessage() {}
 
 func (x *DescribeGateResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_gate_proto_msgTypes[18]
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1416,7 +1692,7 @@ func (x *DescribeGateResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeGateResponse.ProtoReflect.Descriptor instead.
 func (*DescribeGateResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_gate_proto_rawDescGZIP(), []int{18}
+	return file_streamgate_api_v1_gate_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *DescribeGateResponse) GetSentence() string {
@@ -1449,7 +1725,7 @@ type DecideGateResponse_Verdict struct {
 
 func (x *DecideGateResponse_Verdict) Reset() {
 	*x = DecideGateResponse_Verdict{}
-	mi := &file_streamgate_api_v1_gate_proto_msgTypes[22]
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1461,7 +1737,7 @@ func (x *DecideGateResponse_Verdict) String() string {
 func (*DecideGateResponse_Verdict) ProtoMessage() {}
 
 func (x *DecideGateResponse_Verdict) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_gate_proto_msgTypes[22]
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1529,7 +1805,7 @@ type EstimateGateResponse_Guess struct {
 
 func (x *EstimateGateResponse_Guess) Reset() {
 	*x = EstimateGateResponse_Guess{}
-	mi := &file_streamgate_api_v1_gate_proto_msgTypes[24]
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1541,7 +1817,7 @@ func (x *EstimateGateResponse_Guess) String() string {
 func (*EstimateGateResponse_Guess) ProtoMessage() {}
 
 func (x *EstimateGateResponse_Guess) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_gate_proto_msgTypes[24]
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1582,7 +1858,7 @@ type CountGateResponse_Rule struct {
 
 func (x *CountGateResponse_Rule) Reset() {
 	*x = CountGateResponse_Rule{}
-	mi := &file_streamgate_api_v1_gate_proto_msgTypes[25]
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1594,7 +1870,7 @@ func (x *CountGateResponse_Rule) String() string {
 func (*CountGateResponse_Rule) ProtoMessage() {}
 
 func (x *CountGateResponse_Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_gate_proto_msgTypes[25]
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1607,7 +1883,7 @@ func (x *CountGateResponse_Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CountGateResponse_Rule.ProtoReflect.Descriptor instead.
 func (*CountGateResponse_Rule) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_gate_proto_rawDescGZIP(), []int{16, 0}
+	return file_streamgate_api_v1_gate_proto_rawDescGZIP(), []int{20, 0}
 }
 
 func (x *CountGateResponse_Rule) GetPointer() string {
@@ -1642,7 +1918,7 @@ type DescribeGateResponse_Part struct {
 
 func (x *DescribeGateResponse_Part) Reset() {
 	*x = DescribeGateResponse_Part{}
-	mi := &file_streamgate_api_v1_gate_proto_msgTypes[26]
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1654,7 +1930,7 @@ func (x *DescribeGateResponse_Part) String() string {
 func (*DescribeGateResponse_Part) ProtoMessage() {}
 
 func (x *DescribeGateResponse_Part) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_gate_proto_msgTypes[26]
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1667,7 +1943,7 @@ func (x *DescribeGateResponse_Part) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeGateResponse_Part.ProtoReflect.Descriptor instead.
 func (*DescribeGateResponse_Part) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_gate_proto_rawDescGZIP(), []int{18, 0}
+	return file_streamgate_api_v1_gate_proto_rawDescGZIP(), []int{22, 0}
 }
 
 func (x *DescribeGateResponse_Part) GetPointer() string {
@@ -1875,7 +2151,30 @@ const file_streamgate_api_v1_gate_proto_rawDesc = "" +
 	"\x13CompareGateResponse\x12\x16\n" +
 	"\x06opened\x18\x01 \x01(\x05R\x06opened\x12\x1c\n" +
 	"\tpublished\x18\x02 \x01(\x05R\tpublished\x12\x1c\n" +
-	"\teverybody\x18\x03 \x01(\bR\teverybody\"U\n" +
+	"\teverybody\x18\x03 \x01(\bR\teverybody\"\xb5\x01\n" +
+	"\x10CountLossRequest\x12D\n" +
+	"\x06action\x18\x01 \x01(\tB,\xe2A\x01\x02\x8a\xe7\x18$\x12\"delete unpublish postpone set_gateR\x06action\x12\x16\n" +
+	"\x06videos\x18\x02 \x03(\tR\x06videos\x12\x16\n" +
+	"\x06series\x18\x03 \x01(\tR\x06series\x12+\n" +
+	"\x04gate\x18\x04 \x01(\v2\x17.streamgate.api.v1.GateR\x04gate\"\xbb\x01\n" +
+	"\x11CountLossResponse\x12\x1c\n" +
+	"\tcustomers\x18\x01 \x01(\x05R\tcustomers\x12\x14\n" +
+	"\x05exact\x18\x02 \x01(\bR\x05exact\x12E\n" +
+	"\x0eemptied_passes\x18\x03 \x03(\v2\x1e.streamgate.api.v1.EmptiedPassR\remptiedPasses\x12+\n" +
+	"\x11unfinished_copies\x18\x04 \x01(\x05R\x10unfinishedCopies\"\xbf\x01\n" +
+	"\vEmptiedPass\x12)\n" +
+	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aAddressR\bcontract\x12\x12\n" +
+	"\x04name\x18\x02 \x01(\tR\x04name\x124\n" +
+	"\x06prices\x18\x03 \x03(\v2\x1c.streamgate.api.v1.OpenPriceR\x06prices\x12\x1f\n" +
+	"\vchain_sales\x18\x04 \x01(\x05R\n" +
+	"chainSales\x12\x1a\n" +
+	"\brenewing\x18\x05 \x01(\x05R\brenewing\"X\n" +
+	"\tOpenPrice\x12\x14\n" +
+	"\x05price\x18\x01 \x01(\tR\x05price\x12+\n" +
+	"\x05every\x18\x02 \x01(\tB\x10\x8a\xe7\x18\f\x12\n" +
+	"month yearH\x00R\x05every\x88\x01\x01B\b\n" +
+	"\x06_every\"U\n" +
 	"\x10CountGateRequest\x12+\n" +
 	"\x04gate\x18\x01 \x01(\v2\x17.streamgate.api.v1.GateR\x04gate\x12\x14\n" +
 	"\x05video\x18\x02 \x01(\tR\x05video\"\xdc\x03\n" +
@@ -1915,7 +2214,7 @@ const file_streamgate_api_v1_gate_proto_rawDesc = "" +
 	"\x04name\x18\x06 \x01(\tH\x02R\x04name\x88\x01\x01B\b\n" +
 	"\x06_chainB\v\n" +
 	"\t_contractB\a\n" +
-	"\x05_name2\x83\b\n" +
+	"\x05_name2\xff\b\n" +
 	"\vGateService\x12f\n" +
 	"\aGetGate\x12!.streamgate.api.v1.GetGateRequest\x1a\x17.streamgate.api.v1.Gate\"\x1f\x82\xd3\xe4\x93\x02\x19\x12\x17/v1/videos/{video}/gate\x12y\n" +
 	"\aSetGate\x12!.streamgate.api.v1.SetGateRequest\x1a\x17.streamgate.api.v1.Gate\"2\x8a\xe7\x18\t\x1a\aputGate\x82\xd3\xe4\x93\x02\x1f:\x04gate\x1a\x17/v1/videos/{video}/gate\x12u\n" +
@@ -1924,7 +2223,8 @@ const file_streamgate_api_v1_gate_proto_rawDesc = "" +
 	"DecideGate\x12$.streamgate.api.v1.DecideGateRequest\x1a%.streamgate.api.v1.DecideGateResponse\"5\x8a\xe7\x18\x13\x1a\x11decideGateForMany\x82\xd3\xe4\x93\x02\x15:\x01*\"\x10/v1/gates:decide\x90\x02\x01\x12\x81\x01\n" +
 	"\fEstimateGate\x12&.streamgate.api.v1.EstimateGateRequest\x1a'.streamgate.api.v1.EstimateGateResponse\" \x82\xd3\xe4\x93\x02\x17:\x01*\"\x12/v1/gates:estimate\x90\x02\x01\x12u\n" +
 	"\tCountGate\x12#.streamgate.api.v1.CountGateRequest\x1a$.streamgate.api.v1.CountGateResponse\"\x1d\x82\xd3\xe4\x93\x02\x14:\x01*\"\x0f/v1/gates:count\x90\x02\x01\x12}\n" +
-	"\vCompareGate\x12%.streamgate.api.v1.CompareGateRequest\x1a&.streamgate.api.v1.CompareGateResponse\"\x1f\x82\xd3\xe4\x93\x02\x16:\x01*\"\x11/v1/gates:compare\x90\x02\x01\x12\x81\x01\n" +
+	"\vCompareGate\x12%.streamgate.api.v1.CompareGateRequest\x1a&.streamgate.api.v1.CompareGateResponse\"\x1f\x82\xd3\xe4\x93\x02\x16:\x01*\"\x11/v1/gates:compare\x90\x02\x01\x12z\n" +
+	"\tCountLoss\x12#.streamgate.api.v1.CountLossRequest\x1a$.streamgate.api.v1.CountLossResponse\"\"\x82\xd3\xe4\x93\x02\x19:\x01*\"\x14/v1/videos:countLoss\x90\x02\x01\x12\x81\x01\n" +
 	"\fDescribeGate\x12&.streamgate.api.v1.DescribeGateRequest\x1a'.streamgate.api.v1.DescribeGateResponse\" \x82\xd3\xe4\x93\x02\x17:\x01*\"\x12/v1/gates:describe\x90\x02\x01\x1a\t\x8a\xe7\x18\x05gatesB@Z>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
 
 var (
@@ -1939,7 +2239,7 @@ func file_streamgate_api_v1_gate_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_gate_proto_rawDescData
 }
 
-var file_streamgate_api_v1_gate_proto_msgTypes = make([]protoimpl.MessageInfo, 27)
+var file_streamgate_api_v1_gate_proto_msgTypes = make([]protoimpl.MessageInfo, 31)
 var file_streamgate_api_v1_gate_proto_goTypes = []any{
 	(*Gate)(nil),                       // 0: streamgate.api.v1.Gate
 	(*GateRule)(nil),                   // 1: streamgate.api.v1.GateRule
@@ -1956,25 +2256,29 @@ var file_streamgate_api_v1_gate_proto_goTypes = []any{
 	(*EstimateGateResponse)(nil),       // 12: streamgate.api.v1.EstimateGateResponse
 	(*CompareGateRequest)(nil),         // 13: streamgate.api.v1.CompareGateRequest
 	(*CompareGateResponse)(nil),        // 14: streamgate.api.v1.CompareGateResponse
-	(*CountGateRequest)(nil),           // 15: streamgate.api.v1.CountGateRequest
-	(*CountGateResponse)(nil),          // 16: streamgate.api.v1.CountGateResponse
-	(*DescribeGateRequest)(nil),        // 17: streamgate.api.v1.DescribeGateRequest
-	(*DescribeGateResponse)(nil),       // 18: streamgate.api.v1.DescribeGateResponse
-	nil,                                // 19: streamgate.api.v1.Gate.ConfirmationsEntry
-	nil,                                // 20: streamgate.api.v1.ExplainGateRequest.BlocksEntry
-	nil,                                // 21: streamgate.api.v1.DecideGateRequest.BlocksEntry
-	(*DecideGateResponse_Verdict)(nil), // 22: streamgate.api.v1.DecideGateResponse.Verdict
-	nil,                                // 23: streamgate.api.v1.EstimateGateRequest.BlocksEntry
-	(*EstimateGateResponse_Guess)(nil), // 24: streamgate.api.v1.EstimateGateResponse.Guess
-	(*CountGateResponse_Rule)(nil),     // 25: streamgate.api.v1.CountGateResponse.Rule
-	(*DescribeGateResponse_Part)(nil),  // 26: streamgate.api.v1.DescribeGateResponse.Part
-	(*structpb.Value)(nil),             // 27: google.protobuf.Value
-	(*Warning)(nil),                    // 28: streamgate.api.v1.Warning
-	(*fieldmaskpb.FieldMask)(nil),      // 29: google.protobuf.FieldMask
-	(*Block)(nil),                      // 30: streamgate.api.v1.Block
-	(*IndexedBlock)(nil),               // 31: streamgate.api.v1.IndexedBlock
-	(*timestamppb.Timestamp)(nil),      // 32: google.protobuf.Timestamp
-	(*Explanation)(nil),                // 33: streamgate.api.v1.Explanation
+	(*CountLossRequest)(nil),           // 15: streamgate.api.v1.CountLossRequest
+	(*CountLossResponse)(nil),          // 16: streamgate.api.v1.CountLossResponse
+	(*EmptiedPass)(nil),                // 17: streamgate.api.v1.EmptiedPass
+	(*OpenPrice)(nil),                  // 18: streamgate.api.v1.OpenPrice
+	(*CountGateRequest)(nil),           // 19: streamgate.api.v1.CountGateRequest
+	(*CountGateResponse)(nil),          // 20: streamgate.api.v1.CountGateResponse
+	(*DescribeGateRequest)(nil),        // 21: streamgate.api.v1.DescribeGateRequest
+	(*DescribeGateResponse)(nil),       // 22: streamgate.api.v1.DescribeGateResponse
+	nil,                                // 23: streamgate.api.v1.Gate.ConfirmationsEntry
+	nil,                                // 24: streamgate.api.v1.ExplainGateRequest.BlocksEntry
+	nil,                                // 25: streamgate.api.v1.DecideGateRequest.BlocksEntry
+	(*DecideGateResponse_Verdict)(nil), // 26: streamgate.api.v1.DecideGateResponse.Verdict
+	nil,                                // 27: streamgate.api.v1.EstimateGateRequest.BlocksEntry
+	(*EstimateGateResponse_Guess)(nil), // 28: streamgate.api.v1.EstimateGateResponse.Guess
+	(*CountGateResponse_Rule)(nil),     // 29: streamgate.api.v1.CountGateResponse.Rule
+	(*DescribeGateResponse_Part)(nil),  // 30: streamgate.api.v1.DescribeGateResponse.Part
+	(*structpb.Value)(nil),             // 31: google.protobuf.Value
+	(*Warning)(nil),                    // 32: streamgate.api.v1.Warning
+	(*fieldmaskpb.FieldMask)(nil),      // 33: google.protobuf.FieldMask
+	(*Block)(nil),                      // 34: streamgate.api.v1.Block
+	(*IndexedBlock)(nil),               // 35: streamgate.api.v1.IndexedBlock
+	(*timestamppb.Timestamp)(nil),      // 36: google.protobuf.Timestamp
+	(*Explanation)(nil),                // 37: streamgate.api.v1.Explanation
 }
 var file_streamgate_api_v1_gate_proto_depIdxs = []int32{
 	1,  // 0: streamgate.api.v1.Gate.any:type_name -> streamgate.api.v1.GateRule
@@ -1984,10 +2288,10 @@ var file_streamgate_api_v1_gate_proto_depIdxs = []int32{
 	4,  // 4: streamgate.api.v1.Gate.erc20:type_name -> streamgate.api.v1.Erc20Rule
 	5,  // 5: streamgate.api.v1.Gate.erc4907_user:type_name -> streamgate.api.v1.TimedRule
 	5,  // 6: streamgate.api.v1.Gate.erc5643:type_name -> streamgate.api.v1.TimedRule
-	19, // 7: streamgate.api.v1.Gate.confirmations:type_name -> streamgate.api.v1.Gate.ConfirmationsEntry
-	27, // 8: streamgate.api.v1.Gate.delegates:type_name -> google.protobuf.Value
-	27, // 9: streamgate.api.v1.Gate.token_bound:type_name -> google.protobuf.Value
-	28, // 10: streamgate.api.v1.Gate.warnings:type_name -> streamgate.api.v1.Warning
+	23, // 7: streamgate.api.v1.Gate.confirmations:type_name -> streamgate.api.v1.Gate.ConfirmationsEntry
+	31, // 8: streamgate.api.v1.Gate.delegates:type_name -> google.protobuf.Value
+	31, // 9: streamgate.api.v1.Gate.token_bound:type_name -> google.protobuf.Value
+	32, // 10: streamgate.api.v1.Gate.warnings:type_name -> streamgate.api.v1.Warning
 	1,  // 11: streamgate.api.v1.GateRule.any:type_name -> streamgate.api.v1.GateRule
 	1,  // 12: streamgate.api.v1.GateRule.all:type_name -> streamgate.api.v1.GateRule
 	2,  // 13: streamgate.api.v1.GateRule.erc721:type_name -> streamgate.api.v1.Erc721Rule
@@ -1995,46 +2299,51 @@ var file_streamgate_api_v1_gate_proto_depIdxs = []int32{
 	4,  // 15: streamgate.api.v1.GateRule.erc20:type_name -> streamgate.api.v1.Erc20Rule
 	5,  // 16: streamgate.api.v1.GateRule.erc4907_user:type_name -> streamgate.api.v1.TimedRule
 	5,  // 17: streamgate.api.v1.GateRule.erc5643:type_name -> streamgate.api.v1.TimedRule
-	29, // 18: streamgate.api.v1.GetGateRequest.fields:type_name -> google.protobuf.FieldMask
+	33, // 18: streamgate.api.v1.GetGateRequest.fields:type_name -> google.protobuf.FieldMask
 	0,  // 19: streamgate.api.v1.SetGateRequest.gate:type_name -> streamgate.api.v1.Gate
 	0,  // 20: streamgate.api.v1.ExplainGateRequest.gate:type_name -> streamgate.api.v1.Gate
-	20, // 21: streamgate.api.v1.ExplainGateRequest.blocks:type_name -> streamgate.api.v1.ExplainGateRequest.BlocksEntry
+	24, // 21: streamgate.api.v1.ExplainGateRequest.blocks:type_name -> streamgate.api.v1.ExplainGateRequest.BlocksEntry
 	0,  // 22: streamgate.api.v1.DecideGateRequest.gate:type_name -> streamgate.api.v1.Gate
-	21, // 23: streamgate.api.v1.DecideGateRequest.blocks:type_name -> streamgate.api.v1.DecideGateRequest.BlocksEntry
-	30, // 24: streamgate.api.v1.DecideGateResponse.blocks:type_name -> streamgate.api.v1.Block
-	22, // 25: streamgate.api.v1.DecideGateResponse.verdicts:type_name -> streamgate.api.v1.DecideGateResponse.Verdict
+	25, // 23: streamgate.api.v1.DecideGateRequest.blocks:type_name -> streamgate.api.v1.DecideGateRequest.BlocksEntry
+	34, // 24: streamgate.api.v1.DecideGateResponse.blocks:type_name -> streamgate.api.v1.Block
+	26, // 25: streamgate.api.v1.DecideGateResponse.verdicts:type_name -> streamgate.api.v1.DecideGateResponse.Verdict
 	0,  // 26: streamgate.api.v1.EstimateGateRequest.gate:type_name -> streamgate.api.v1.Gate
-	23, // 27: streamgate.api.v1.EstimateGateRequest.blocks:type_name -> streamgate.api.v1.EstimateGateRequest.BlocksEntry
-	24, // 28: streamgate.api.v1.EstimateGateResponse.guesses:type_name -> streamgate.api.v1.EstimateGateResponse.Guess
-	31, // 29: streamgate.api.v1.EstimateGateResponse.blocks:type_name -> streamgate.api.v1.IndexedBlock
+	27, // 27: streamgate.api.v1.EstimateGateRequest.blocks:type_name -> streamgate.api.v1.EstimateGateRequest.BlocksEntry
+	28, // 28: streamgate.api.v1.EstimateGateResponse.guesses:type_name -> streamgate.api.v1.EstimateGateResponse.Guess
+	35, // 29: streamgate.api.v1.EstimateGateResponse.blocks:type_name -> streamgate.api.v1.IndexedBlock
 	0,  // 30: streamgate.api.v1.CompareGateRequest.gate:type_name -> streamgate.api.v1.Gate
-	0,  // 31: streamgate.api.v1.CountGateRequest.gate:type_name -> streamgate.api.v1.Gate
-	31, // 32: streamgate.api.v1.CountGateResponse.blocks:type_name -> streamgate.api.v1.IndexedBlock
-	25, // 33: streamgate.api.v1.CountGateResponse.rules:type_name -> streamgate.api.v1.CountGateResponse.Rule
-	0,  // 34: streamgate.api.v1.DescribeGateRequest.gate:type_name -> streamgate.api.v1.Gate
-	26, // 35: streamgate.api.v1.DescribeGateResponse.parts:type_name -> streamgate.api.v1.DescribeGateResponse.Part
-	32, // 36: streamgate.api.v1.DecideGateResponse.Verdict.until:type_name -> google.protobuf.Timestamp
-	6,  // 37: streamgate.api.v1.GateService.GetGate:input_type -> streamgate.api.v1.GetGateRequest
-	7,  // 38: streamgate.api.v1.GateService.SetGate:input_type -> streamgate.api.v1.SetGateRequest
-	8,  // 39: streamgate.api.v1.GateService.ExplainGate:input_type -> streamgate.api.v1.ExplainGateRequest
-	9,  // 40: streamgate.api.v1.GateService.DecideGate:input_type -> streamgate.api.v1.DecideGateRequest
-	11, // 41: streamgate.api.v1.GateService.EstimateGate:input_type -> streamgate.api.v1.EstimateGateRequest
-	15, // 42: streamgate.api.v1.GateService.CountGate:input_type -> streamgate.api.v1.CountGateRequest
-	13, // 43: streamgate.api.v1.GateService.CompareGate:input_type -> streamgate.api.v1.CompareGateRequest
-	17, // 44: streamgate.api.v1.GateService.DescribeGate:input_type -> streamgate.api.v1.DescribeGateRequest
-	0,  // 45: streamgate.api.v1.GateService.GetGate:output_type -> streamgate.api.v1.Gate
-	0,  // 46: streamgate.api.v1.GateService.SetGate:output_type -> streamgate.api.v1.Gate
-	33, // 47: streamgate.api.v1.GateService.ExplainGate:output_type -> streamgate.api.v1.Explanation
-	10, // 48: streamgate.api.v1.GateService.DecideGate:output_type -> streamgate.api.v1.DecideGateResponse
-	12, // 49: streamgate.api.v1.GateService.EstimateGate:output_type -> streamgate.api.v1.EstimateGateResponse
-	16, // 50: streamgate.api.v1.GateService.CountGate:output_type -> streamgate.api.v1.CountGateResponse
-	14, // 51: streamgate.api.v1.GateService.CompareGate:output_type -> streamgate.api.v1.CompareGateResponse
-	18, // 52: streamgate.api.v1.GateService.DescribeGate:output_type -> streamgate.api.v1.DescribeGateResponse
-	45, // [45:53] is the sub-list for method output_type
-	37, // [37:45] is the sub-list for method input_type
-	37, // [37:37] is the sub-list for extension type_name
-	37, // [37:37] is the sub-list for extension extendee
-	0,  // [0:37] is the sub-list for field type_name
+	0,  // 31: streamgate.api.v1.CountLossRequest.gate:type_name -> streamgate.api.v1.Gate
+	17, // 32: streamgate.api.v1.CountLossResponse.emptied_passes:type_name -> streamgate.api.v1.EmptiedPass
+	18, // 33: streamgate.api.v1.EmptiedPass.prices:type_name -> streamgate.api.v1.OpenPrice
+	0,  // 34: streamgate.api.v1.CountGateRequest.gate:type_name -> streamgate.api.v1.Gate
+	35, // 35: streamgate.api.v1.CountGateResponse.blocks:type_name -> streamgate.api.v1.IndexedBlock
+	29, // 36: streamgate.api.v1.CountGateResponse.rules:type_name -> streamgate.api.v1.CountGateResponse.Rule
+	0,  // 37: streamgate.api.v1.DescribeGateRequest.gate:type_name -> streamgate.api.v1.Gate
+	30, // 38: streamgate.api.v1.DescribeGateResponse.parts:type_name -> streamgate.api.v1.DescribeGateResponse.Part
+	36, // 39: streamgate.api.v1.DecideGateResponse.Verdict.until:type_name -> google.protobuf.Timestamp
+	6,  // 40: streamgate.api.v1.GateService.GetGate:input_type -> streamgate.api.v1.GetGateRequest
+	7,  // 41: streamgate.api.v1.GateService.SetGate:input_type -> streamgate.api.v1.SetGateRequest
+	8,  // 42: streamgate.api.v1.GateService.ExplainGate:input_type -> streamgate.api.v1.ExplainGateRequest
+	9,  // 43: streamgate.api.v1.GateService.DecideGate:input_type -> streamgate.api.v1.DecideGateRequest
+	11, // 44: streamgate.api.v1.GateService.EstimateGate:input_type -> streamgate.api.v1.EstimateGateRequest
+	19, // 45: streamgate.api.v1.GateService.CountGate:input_type -> streamgate.api.v1.CountGateRequest
+	13, // 46: streamgate.api.v1.GateService.CompareGate:input_type -> streamgate.api.v1.CompareGateRequest
+	15, // 47: streamgate.api.v1.GateService.CountLoss:input_type -> streamgate.api.v1.CountLossRequest
+	21, // 48: streamgate.api.v1.GateService.DescribeGate:input_type -> streamgate.api.v1.DescribeGateRequest
+	0,  // 49: streamgate.api.v1.GateService.GetGate:output_type -> streamgate.api.v1.Gate
+	0,  // 50: streamgate.api.v1.GateService.SetGate:output_type -> streamgate.api.v1.Gate
+	37, // 51: streamgate.api.v1.GateService.ExplainGate:output_type -> streamgate.api.v1.Explanation
+	10, // 52: streamgate.api.v1.GateService.DecideGate:output_type -> streamgate.api.v1.DecideGateResponse
+	12, // 53: streamgate.api.v1.GateService.EstimateGate:output_type -> streamgate.api.v1.EstimateGateResponse
+	20, // 54: streamgate.api.v1.GateService.CountGate:output_type -> streamgate.api.v1.CountGateResponse
+	14, // 55: streamgate.api.v1.GateService.CompareGate:output_type -> streamgate.api.v1.CompareGateResponse
+	16, // 56: streamgate.api.v1.GateService.CountLoss:output_type -> streamgate.api.v1.CountLossResponse
+	22, // 57: streamgate.api.v1.GateService.DescribeGate:output_type -> streamgate.api.v1.DescribeGateResponse
+	49, // [49:58] is the sub-list for method output_type
+	40, // [40:49] is the sub-list for method input_type
+	40, // [40:40] is the sub-list for extension type_name
+	40, // [40:40] is the sub-list for extension extendee
+	0,  // [0:40] is the sub-list for field type_name
 }
 
 func init() { file_streamgate_api_v1_gate_proto_init() }
@@ -2049,16 +2358,17 @@ func file_streamgate_api_v1_gate_proto_init() {
 	file_streamgate_api_v1_gate_proto_msgTypes[1].OneofWrappers = []any{}
 	file_streamgate_api_v1_gate_proto_msgTypes[2].OneofWrappers = []any{}
 	file_streamgate_api_v1_gate_proto_msgTypes[3].OneofWrappers = []any{}
-	file_streamgate_api_v1_gate_proto_msgTypes[16].OneofWrappers = []any{}
-	file_streamgate_api_v1_gate_proto_msgTypes[22].OneofWrappers = []any{}
+	file_streamgate_api_v1_gate_proto_msgTypes[18].OneofWrappers = []any{}
+	file_streamgate_api_v1_gate_proto_msgTypes[20].OneofWrappers = []any{}
 	file_streamgate_api_v1_gate_proto_msgTypes[26].OneofWrappers = []any{}
+	file_streamgate_api_v1_gate_proto_msgTypes[30].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_gate_proto_rawDesc), len(file_streamgate_api_v1_gate_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   27,
+			NumMessages:   31,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

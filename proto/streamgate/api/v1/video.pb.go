@@ -2044,7 +2044,10 @@ type ClipVideoRequest struct {
 	// The frame nearest to this time is the first that is left out. By default, the end is kept.
 	ToSeconds *float64 `protobuf:"fixed64,3,opt,name=to_seconds,json=toSeconds,proto3,oneof" json:"to_seconds,omitempty"`
 	// By default, that of the video with "(clip)".
-	Title         *string `protobuf:"bytes,4,opt,name=title,proto3,oneof" json:"title,omitempty"`
+	Title *string `protobuf:"bytes,4,opt,name=title,proto3,oneof" json:"title,omitempty"`
+	// Put the clip into this series, with its gate and without the video's offer. A clip of the whole video is then a
+	// copy, which keeps the title, the description and the poster.
+	Series        string `protobuf:"bytes,5,opt,name=series,proto3" json:"series,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2103,6 +2106,13 @@ func (x *ClipVideoRequest) GetToSeconds() float64 {
 func (x *ClipVideoRequest) GetTitle() string {
 	if x != nil && x.Title != nil {
 		return *x.Title
+	}
+	return ""
+}
+
+func (x *ClipVideoRequest) GetSeries() string {
+	if x != nil {
+		return x.Series
 	}
 	return ""
 }
@@ -3209,7 +3219,7 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\n" +
 	"to_seconds\x18\x03 \x01(\x01B\r\x8a\xe7\x18\t)\x00\x00\x00\x00\x00\x00\x00\x00H\x00R\ttoSeconds\x88\x01\x01\x12#\n" +
 	"\rdrop_previous\x18\x04 \x01(\bR\fdropPreviousB\r\n" +
-	"\v_to_seconds\"\xdd\x01\n" +
+	"\v_to_seconds\"\xf5\x01\n" +
 	"\x10ClipVideoRequest\x12#\n" +
 	"\x05video\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aVideoIDR\x05video\x120\n" +
@@ -3217,7 +3227,8 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\n" +
 	"to_seconds\x18\x03 \x01(\x01B\r\x8a\xe7\x18\t)\x00\x00\x00\x00\x00\x00\x00\x00H\x00R\ttoSeconds\x88\x01\x01\x12&\n" +
 	"\x05title\x18\x04 \x01(\tB\v\x8a\xe7\x18\a\n" +
-	"\x05TitleH\x01R\x05title\x88\x01\x01B\r\n" +
+	"\x05TitleH\x01R\x05title\x88\x01\x01\x12\x16\n" +
+	"\x06series\x18\x05 \x01(\tR\x06seriesB\r\n" +
 	"\v_to_secondsB\b\n" +
 	"\x06_title\"k\n" +
 	"\x12MakeTrailerRequest\x12#\n" +

@@ -1,0 +1,32 @@
+package catalog
+
+import (
+	"encoding/json"
+
+	"github.com/streamgate/streamgate/internal/model"
+)
+
+// Promised is a gated video that buyers have, or will get without another step by the creator.
+type Promised struct {
+	ID        model.VideoID
+	Gate      json.RawMessage // must not be changed
+	Series    model.SeriesID
+	Free      bool
+	Available bool // viewers can watch it, or see its announcement
+}
+
+// Promised leaves out drafts and the videos of test keys. It reads nothing from disk.
+func (c *Catalog) Promised() (out []Promised) {
+	c.index.mu.RLock()
+	defer c.index.mu.RUnlock()
+
+	for _, e := range c.index.newest {
+		isDraft := !e.isVisible() && !e.Publish && e.PublishAt.IsZero()
+		if isDraft || e.Gate == nil || e.Replaces != nil || e.Creator == TestCreator {
+			continue
+		}
+		isGrowing := e.Publish && e.State == model.Transcoding
+		out = append(out, Promised{ID: e.ID, Gate: e.Gate, Series: e.Series, Free: e.isFree(), Available: e.isVisible() || isGrowing})
+	}
+	return out
+}

@@ -1,0 +1,111 @@
+package cards
+
+import (
+	"context"
+	"slices"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/shop/cards/entitlement"
+	"github.com/streamgate/streamgate/origin/shop/due"
+)
+
+// This file stops the renewals of a whole collection. Each takes several calls to Stripe, so the orders are stored and
+// worked off. They have a scheduler of their own, so that no new payment waits behind them.
+
+// stopsAtOnce leaves most of Stripe's rate limit to payments.
+const stopsAtOnce = 2
+
+// Renewals counts the memberships of a collection that Stripe would charge again.
+type Renewals struct {
+	Renewing int `json:"renewing"` // without those that are being stopped
+	Stopping int `json:"stopping"`
+}
+
+// Renewals asks neither Stripe nor a provider.
+func (s *Service) Renewals(contract model.Address) (out Renewals) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+
+	for _, id := range s.renewingOrders(contract) {
+		if s.stops[id] {
+			out.Stopping++
+		} else {
+			out.Renewing++
+		}
+	}
+	return out
+}
+
+// renewingOrders needs s.mu.
+func (s *Service) renewingOrders(contract model.Address) (ids []string) {
+	isLive := s.account != nil && s.account.Live
+	for id, o := range s.orders {
+		isOldTest := o.Test && isLive
+		if o.Contract == contract && !isOldTest && o.Subscription.StopRenewing() != entitlement.GoOn {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
+
+// StopRenewals has StopRenewing done for all present members of a collection, and returns their number. The work goes on
+// after a restart. Status reports what fails.
+func (s *Service) StopRenewals(contract model.Address) (int, error) {
+	const op = "origin/shop/cards.StopRenewals"
+	if _, err := s.connected(); err != nil {
+		return 0, fault.Wrap(op, err)
+	}
+
+	defer s.stopper.Wake()
+	s.mu.Lock()
+	defer s.mu.Unlock()
+
+	all := s.renewingOrders(contract)
+	for some := range slices.Chunk(all, rowsPerChange) {
+		keys, values := make([][]byte, len(some)), make([][]byte, len(some))
+		for i, id := range some {
+			keys[i], values[i] = []byte(stopRows+id), []byte("{}")
+		}
+		if err := s.cfg.Store.PutAll(keys, values); err != nil {
+			return 0, fault.Wrap(op, err)
+		}
+
+		for _, id := range some {
+			s.stops[id] = true
+		}
+	}
+	return len(all), nil
+}
+
+func (s *Service) stopTasks(yield func(due.Task[string]) bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.account == nil {
+		return
+	}
+
+	for id := range s.stops {
+		run := func(ctx context.Context) due.Result { return s.resultOf(ctx, stopWork+id, s.runStop(ctx, id)) }
+		if !yield(due.Task[string]{ID: id, Version: s.connects, Run: run}) {
+			return
+		}
+	}
+}
+
+func (s *Service) runStop(ctx context.Context, id string) error {
+	_, err := s.StopRenewing(ctx, id)
+
+	// StopRenewing also refuses a membership that has ended meanwhile, so the order's state decides.
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if err != nil && s.orders[id].Subscription.Runs() {
+		return err
+	}
+
+	if err := s.cfg.Store.Delete([]byte(stopRows + id)); err != nil {
+		return err
+	}
+	delete(s.stops, id)
+	return nil
+}
