@@ -14,6 +14,8 @@ func TestGivingVideosOrMoneyAwayAsksOnlyAtATerminal(t *testing.T) {
 		switch {
 		case strings.HasSuffix(r.URL.Path, ":compare"):
 			fmt.Fprint(w, `{"opened":10,"published":10,"everybody":true}`)
+		case strings.HasSuffix(r.URL.Path, ":countLoss"):
+			fmt.Fprint(w, `{"exact":true}`)
 		case r.Method == http.MethodGet:
 			fmt.Fprint(w, `{"chain":8453,"video_count":10,"gate":{"public":true}}`)
 		default:
@@ -55,8 +57,8 @@ func TestGivingVideosOrMoneyAwayAsksOnlyAtATerminal(t *testing.T) {
 	}
 }
 
-func TestNarrowerGateIsSetWithoutAQuestion(t *testing.T) {
-	answer := func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, `{"opened":0}`) }
+func TestNarrowerGateThatKeepsAllCustomersIsSetWithoutAQuestion(t *testing.T) {
+	answer := func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, `{"opened":0,"exact":true}`) }
 	gate := saved(t, "gate.json", `{"allow":["`+one+`"]}`)
 	if code, _, errs := callWith(t, strings.NewReader(""), answer, "gate", "set", "v", gate); code != ExitDone || errs != "" {
 		t.Errorf("%d %q", code, errs)

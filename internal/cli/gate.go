@@ -2,12 +2,14 @@ package cli
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/streamgate/streamgate/internal/cli/kit"
+	"github.com/streamgate/streamgate/internal/cli/shop"
 	"github.com/streamgate/streamgate/internal/client"
 )
 
@@ -21,7 +23,7 @@ func gateCmd(d Deps, api *kit.API) *cobra.Command {
 		}}
 	set := &cobra.Command{Use: "set VIDEO FILE", Short: "Set a video's gate from a JSON file (- for standard input)", Args: cobra.ExactArgs(2),
 		Example: "  streamgate gate set hd2k4... gate.json\n  echo '{\"public\": true}' | streamgate gate set hd2k4... -"}
-	confirm := api.Confirming(set)
+	confirm := shop.ConfirmingLoss(api, set)
 	set.RunE = func(cmd *cobra.Command, args []string) error {
 		return api.With(func(c *client.Client) error { return setGate(cmd.Context(), d, c, confirm, args[0], args[1]) })
 	}
@@ -29,15 +31,17 @@ func gateCmd(d Deps, api *kit.API) *cobra.Command {
 	return parent
 }
 
-// setGate sets a gate and prints the origin's warnings.
-func setGate(ctx context.Context, d Deps, c *client.Client, confirm *kit.Prompt, video, file string) error {
+func setGate(ctx context.Context, d Deps, c *client.Client, confirm *shop.LossPrompt, video, file string) error {
 	gate, err := readGate(file)
 	if err != nil {
 		return err
 	}
-	if err := askBeforeOpening(ctx, confirm, c, gate, gateTarget{Videos: []string{video}}); err != nil {
-		return err
-	}
+	change := shop.Change{Action: "set_gate", Videos: []string{video}, Gate: gate}
+	return confirmChange(ctx, confirm, c, change, func() error { return putGate(ctx, d, c, video, file, gate) })
+}
+
+// putGate sets a gate and prints the origin's warnings.
+func putGate(ctx context.Context, d Deps, c *client.Client, video, file string, gate json.RawMessage) error {
 	var set struct {
 		Warnings []struct {
 			Field  string `json:"field"`

@@ -2,29 +2,31 @@ package cli
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 
 	"github.com/streamgate/streamgate/internal/cli/kit"
+	"github.com/streamgate/streamgate/internal/cli/shop"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/fault"
 )
 
-// gateTarget is the videos whose gate is about to be replaced.
-type gateTarget struct {
-	Videos []string `json:"videos,omitempty"`
-	Series string   `json:"series,omitempty"`
+// confirmChange calls apply after one question about who gains and who loses by a change. p is nil for a new video or
+// series, which nobody has.
+func confirmChange(ctx context.Context, p *shop.LossPrompt, api *client.Client, change shop.Change, apply func() error) error {
+	if p == nil {
+		return apply()
+	}
+
+	var opening string
+	if p.IsWanted() && len(change.Gate) > 0 {
+		opening = describeOpening(ctx, api, change)
+	}
+	return p.Run(ctx, change, opening, apply)
 }
 
-// askBeforeOpening asks if a gate would open some videos to more people.
-func askBeforeOpening(ctx context.Context, p *kit.Prompt, api *client.Client, gate json.RawMessage, of gateTarget) error {
-	if !p.IsWanted() || len(gate) == 0 {
-		return nil
-	}
-	in := struct {
-		Gate json.RawMessage `json:"gate"`
-		gateTarget
-	}{gate, of}
+// describeOpening says to whom a new gate opens videos; empty if to nobody new.
+func describeOpening(ctx context.Context, api *client.Client, of shop.Change) string {
+	in := shop.Change{Gate: of.Gate, Videos: of.Videos, Series: of.Series}
 	var out struct {
 		Opened    int
 		Everybody bool
@@ -32,14 +34,15 @@ func askBeforeOpening(ctx context.Context, p *kit.Prompt, api *client.Client, ga
 	err := api.Call(ctx, "POST", "/v1/gates:compare", in, &out)
 	switch kind := fault.KindOf(err); {
 	case err == nil && out.Opened == 0:
-		return nil
+		return ""
 	case err == nil:
 	case kind == fault.Invalid: // the change itself will be refused, with a better message
-		return nil
+		return ""
 	default: // release 0.4 lacks the route, and test keys may not use it
-		return p.Ask(ctx, "This may open gated videos to more people. They could not be counted: "+fault.Detail(err))
+		return "This may open gated videos to more people. They could not be counted: " + fault.Detail(err)
 	}
-	whom := "more people"
+
+	whom := "anybody who meets the new gate"
 	if out.Everybody {
 		whom = "everybody"
 	}
@@ -47,5 +50,5 @@ func askBeforeOpening(ctx context.Context, p *kit.Prompt, api *client.Client, ga
 	if of.Series != "" && out.Everybody {
 		statement += " For one free episode, use 'streamgate video set VIDEO --free' instead."
 	}
-	return p.Ask(ctx, statement)
+	return statement
 }

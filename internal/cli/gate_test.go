@@ -15,7 +15,7 @@ import (
 
 func TestSetGatePrintsWarnings(t *testing.T) {
 	s := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		fmt.Fprint(w, `{"public":true,"warnings":[{"field":"","detail":"the contracts were not checked"}]}`)
+		fmt.Fprint(w, `{"exact":true,"public":true,"warnings":[{"field":"","detail":"the contracts were not checked"}]}`)
 	}))
 	defer s.Close()
 	dir := t.TempDir()

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"net/http"
@@ -30,9 +31,9 @@ func seriesCmd(d Deps, api *kit.API) *cobra.Command {
 // seriesChangeCmd makes cmd create a series, whose title is the argument, or change one.
 func seriesChangeCmd(d Deps, api *kit.API, cmd *cobra.Command, method string) *cobra.Command {
 	var name, about, gateFile, visibility, trailer string
-	confirm := &kit.Prompt{Yes: true} // a new series has no videos
+	var confirm *shop.LossPrompt // nil for a new series, which has no videos
 	if method == http.MethodPatch {
-		confirm = api.Confirming(cmd)
+		confirm = shop.ConfirmingLoss(api, cmd)
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		path, body := "/v1/series", map[string]any{}
@@ -65,26 +66,11 @@ func seriesChangeCmd(d Deps, api *kit.API, cmd *cobra.Command, method string) *c
 			return kit.Usagef("nothing to change: want --title, --description, --visibility, --trailer or --gate")
 		}
 		return api.With(func(c *client.Client) error {
-			if err := askBeforeOpening(cmd.Context(), confirm, c, gate, gateTarget{Series: args[0]}); err != nil {
-				return err
+			save := func() error { return saveSeries(cmd.Context(), d, api, method, path, body) }
+			if gate == nil {
+				return save()
 			}
-			var got struct {
-				shownSeries
-				Warnings []struct {
-					Detail string `json:"detail"`
-				} `json:"warnings"`
-			}
-			if err := c.Call(cmd.Context(), method, path, body, &got); err != nil {
-				return err
-			}
-			for _, w := range got.Warnings {
-				fmt.Fprintln(d.Err, w.Detail)
-			}
-			if api.JSON {
-				return kit.PrintJSON(d.Out, got.shownSeries)
-			}
-			fmt.Fprintln(d.Out, got.ID)
-			return nil
+			return confirmChange(cmd.Context(), confirm, c, shop.Change{Action: "set_gate", Series: args[0], Gate: gate}, save)
 		})
 	}
 	if method == http.MethodPatch {
@@ -95,4 +81,25 @@ func seriesChangeCmd(d Deps, api *kit.API, cmd *cobra.Command, method string) *c
 	cmd.Flags().StringVar(&gateFile, "gate", "", "JSON `FILE` with the gate of all its videos")
 	cmd.Flags().StringVar(&visibility, "visibility", "", "`HOW` viewers find it: by its link only (link), from its videos (episodes), or with listed videos leading to unlisted ones too (public)")
 	return cmd
+}
+
+func saveSeries(ctx context.Context, d Deps, api *kit.API, method, path string, body any) error {
+	var got struct {
+		shownSeries
+		Warnings []struct {
+			Detail string `json:"detail"`
+		} `json:"warnings"`
+	}
+	if err := api.Call(ctx, method, path, body, &got); err != nil {
+		return err
+	}
+
+	for _, w := range got.Warnings {
+		fmt.Fprintln(d.Err, w.Detail)
+	}
+	if api.JSON {
+		return kit.PrintJSON(d.Out, got.shownSeries)
+	}
+	fmt.Fprintln(d.Out, got.ID)
+	return nil
 }

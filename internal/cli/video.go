@@ -16,18 +16,33 @@ func videoCmd(d Deps, api *kit.API) *cobra.Command {
 		videoListCmd(d, api),
 		videoSummaryCmd(d, api, "show", "Show a video's state and details", "GET", "/v1/videos/%s"),
 		videoSummaryCmd(d, api, "publish", "Make a video available to viewers who pass its gate", "POST", "/v1/videos/%s:publish"),
-		videoSummaryCmd(d, api, "unpublish", "Take a video offline and end its sessions", "POST", "/v1/videos/%s:unpublish"),
+		confirmingLoss(api, videoSummaryCmd(d, api, "unpublish", "Take a video offline and end its sessions", "POST", "/v1/videos/%s:unpublish")),
 		videoDropPreviousCmd(d, api),
-		&cobra.Command{Use: "delete VIDEO", Short: "Delete a video and all its files", Example: "  streamgate video delete hd2k4...", Args: cobra.ExactArgs(1),
-			RunE: func(cmd *cobra.Command, args []string) error {
-				return api.CallAndPrint(cmd.Context(), "DELETE", client.Path("/v1/videos/%s", args[0]))
-			}},
+		confirmingLoss(api, videoDeleteCmd(api)),
 		videoSetCmd(d, api), videoChaptersCmd(d, api), videoPosterCmd(d, api), shop.VideoOfferCmd(api),
 		videoPreviewCmd(api), videoSitesCmd(d, api), videoUploadCmd(d, api), videoUploadLinkCmd(d, api),
 		videoCancelUploadCmd(d, api), videoReplaceCmd(d, api), videoProgressCmd(d, api),
 		videoTrimCmd(d, api), videoClipCmd(d, api), videoTrailerCmd(d, api), videoDownloadCmd(d, api), videoTraceCmd(d, api),
 		videoExportCmd(d, api), videoImportCmd(d, api), videoRecipientCmd(api))
 	return parent
+}
+
+func videoDeleteCmd(api *kit.API) *cobra.Command {
+	return &cobra.Command{Use: "delete VIDEO", Short: "Delete a video and all its files", Args: cobra.ExactArgs(1),
+		Example: "  streamgate video delete hd2k4...",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			return api.CallAndPrint(cmd.Context(), "DELETE", client.Path("/v1/videos/%s", args[0]))
+		}}
+}
+
+// confirmingLoss makes a command say first who loses its VIDEO. The command's name is the action of a shop.Change.
+func confirmingLoss(api *kit.API, cmd *cobra.Command) *cobra.Command {
+	confirm := shop.ConfirmingLoss(api, cmd)
+	run := cmd.RunE
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		return confirm.Run(cmd.Context(), shop.Change{Action: cmd.Name(), Videos: args}, "", func() error { return run(cmd, args) })
+	}
+	return cmd
 }
 
 func videoRecipientCmd(api *kit.API) *cobra.Command {

@@ -133,16 +133,23 @@ Viewers who are watching can finish the old file, unless you pass --drop-previou
 
 func videoClipCmd(d Deps, api *kit.API) *cobra.Command {
 	var f cutFlags
-	var name string
+	var name, series string
 	cmd := &cobra.Command{
-		Use: "clip VIDEO", Short: "Make a new draft of a part of a video", Args: cobra.ExactArgs(1),
+		Use: "clip VIDEO", Short: "Make a new draft of a part of a video, or copy it to a series", Args: cobra.ExactArgs(1),
 		Long: `Make a new, unpublished video of a part of a video, and print its id. It has the same gate,
-offer and sites, and that part's captions and chapters. Times are rounded to the nearest frame.`,
-		Example: "  streamgate video clip hd2k4... --from 1:30 --to 4:00 --title 'The first knot' --wait",
+offer and sites, and that part's captions and chapters. Times are rounded to the nearest frame.
+
+With --series, it joins that series, and gets its gate and offer instead. Without times, it is
+then a copy of the whole video, with the same title, description and poster.`,
+		Example: "  streamgate video clip hd2k4... --from 1:30 --to 4:00 --title 'The first knot' --wait\n  streamgate video clip hd2k4... --series 7vq3... --wait",
 		RunE: func(cmd *cobra.Command, args []string) error {
+			f.from.given = f.from.given || series != "" // a copy needs no times
 			body, err := f.request()
 			if err != nil {
 				return err
+			}
+			if series != "" {
+				body["series"] = series
 			}
 			if name != "" {
 				body["title"] = name
@@ -156,6 +163,7 @@ offer and sites, and that part's captions and chapters. Times are rounded to the
 			})
 		}}
 	f.addTo(cmd)
+	cmd.Flags().StringVar(&series, "series", "", "put the clip into this `SERIES`")
 	cmd.Flags().StringVar(&name, "title", "", "`TITLE` of the clip (default: that of the video, with \"(clip)\")")
 	return cmd
 }

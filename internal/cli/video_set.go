@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/streamgate/streamgate/internal/cli/kit"
+	"github.com/streamgate/streamgate/internal/cli/shop"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/media/title"
 	"github.com/streamgate/streamgate/internal/model"
@@ -16,7 +17,7 @@ import (
 
 func videoSetCmd(d Deps, api *kit.API) *cobra.Command {
 	var s videoSettings
-	var confirm *kit.Prompt
+	var confirm *shop.LossPrompt
 	cmd := &cobra.Command{
 		Use: "set VIDEO", Short: "Change a video's title, description, chapters and more", Args: cobra.ExactArgs(1),
 		Long: `Change a video's metadata. Only the fields you pass are changed. Viewers see the title,
@@ -61,17 +62,13 @@ title, poster and rule of a listed video. Who may watch it still depends on its 
 					kit.PrintNotes(d.Err, list.Notes)
 					change["chapters"] = list.Chapters()
 				}
-				if err := s.confirmAccess(cmd.Context(), c, confirm, args[0]); err != nil {
-					return err
+
+				apply := func() error { return changeAndPrintVideo(cmd.Context(), api, c, args[0], change) }
+				effect, err := s.effect(cmd.Context(), c, args[0])
+				if err != nil { // a key may be allowed to change a video, but not to read it
+					return confirm.RunUncounted(cmd.Context(), err, "", apply)
 				}
-				v, err := changeVideo(cmd.Context(), c, args[0], change)
-				if err != nil {
-					return err
-				}
-				if api.JSON {
-					return kit.PrintJSON(d.Out, v)
-				}
-				return printVideo(d.Out, v)
+				return confirmChange(cmd.Context(), confirm, c, effect, apply)
 			})
 		},
 	}
@@ -89,7 +86,7 @@ title, poster and rule of a listed video. Who may watch it still depends on its 
 	cmd.Flags().BoolVar(&s.av1, "av1", false, "also encode the video's files in AV1; --av1=false deletes its AV1")
 	cmd.Flags().BoolVar(&s.trace, "trace", false, "give each wallet a marked copy of the video's next file")
 	cmd.Flags().BoolVar(&s.overlay, "viewer-overlay", false, "show each viewer's short address faintly over the picture")
-	confirm = api.Confirming(cmd)
+	confirm = shop.ConfirmingLoss(api, cmd)
 	return cmd
 }
 
@@ -99,19 +96,52 @@ type videoSettings struct {
 	listed, announce, av1, free, trace, overlay                          bool
 }
 
-// confirmAccess asks if the video would become free, or would get the wider gate of another series.
-func (s videoSettings) confirmAccess(ctx context.Context, c *client.Client, confirm *kit.Prompt, id string) error {
-	var next struct{ Gate json.RawMessage }
-	switch {
-	case !confirm.IsWanted():
-	case s.free:
-		next.Gate = []byte(model.PublicGate)
-	case s.series != "":
-		if err := c.Call(ctx, http.MethodGet, client.Path("/v1/series/%s", s.series), nil, &next); err != nil {
-			return err
-		}
+// effect returns what the flags do to who may watch a video, and when.
+func (s videoSettings) effect(ctx context.Context, c *client.Client, id string) (out shop.Change, err error) {
+	out.Videos = []string{id}
+	if out.Gate, err = s.nextGate(ctx, c); err != nil {
+		return out, err
 	}
-	return askBeforeOpening(ctx, confirm, c, next.Gate, gateTarget{Videos: []string{id}})
+	if len(out.Gate) > 0 {
+		out.Action = "set_gate"
+		return out, nil
+	}
+
+	if s.publishAt == "" {
+		return out, nil
+	}
+	var v model.Video
+	err = c.Call(ctx, http.MethodGet, client.Path("/v1/videos/%s", id), nil, &v)
+	out.Action = s.actionOnSchedule(v)
+	return out, err
+}
+
+// nextGate returns the gate that the video gets; nil if it keeps its own.
+func (s videoSettings) nextGate(ctx context.Context, c *client.Client) (json.RawMessage, error) {
+	if s.free {
+		return []byte(model.PublicGate), nil
+	}
+	if s.series == "" {
+		return nil, nil
+	}
+
+	var series struct{ Gate json.RawMessage }
+	err := c.Call(ctx, http.MethodGet, client.Path("/v1/series/%s", s.series), nil, &series)
+	return series.Gate, err
+}
+
+// actionOnSchedule returns what happens to a video that customers are waiting for; empty if nothing does.
+func (s videoSettings) actionOnSchedule(v model.Video) string {
+	at, _ := kit.ParseTime("--publish-at", s.publishAt) // change has checked it
+	switch {
+	case v.State == model.Published:
+		return ""
+	case at == nil && !v.PublishAt.IsZero():
+		return "unpublish"
+	case at != nil && at.After(v.PublishAt):
+		return "postpone"
+	}
+	return ""
 }
 
 // change returns the body of a PATCH with what the flags give, except for the chapters.
@@ -158,4 +188,15 @@ func (s videoSettings) change(cmd *cobra.Command) (map[string]any, error) {
 
 func changeVideo(ctx context.Context, c *client.Client, id string, change map[string]any) (v model.Video, err error) {
 	return v, c.Call(ctx, http.MethodPatch, client.Path("/v1/videos/%s", id), change, &v)
+}
+
+func changeAndPrintVideo(ctx context.Context, api *kit.API, c *client.Client, id string, change map[string]any) error {
+	v, err := changeVideo(ctx, c, id, change)
+	if err != nil {
+		return err
+	}
+	if api.JSON {
+		return kit.PrintJSON(api.Out, v)
+	}
+	return printVideo(api.Out, v)
 }

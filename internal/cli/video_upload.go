@@ -154,8 +154,7 @@ func (u uploadFlags) send(ctx context.Context, d Deps, api *kit.API, c *client.C
 				}
 			}
 			if u.gate != "" {
-				unasked := &kit.Prompt{Yes: true} // the video is new
-				if err := setGate(ctx, d, c, unasked, string(id), u.gate); err != nil {
+				if err := setGate(ctx, d, c, nil, string(id), u.gate); err != nil {
 					return fmt.Errorf("the file was not sent, because its gate cannot be set: %w", err)
 				}
 			}

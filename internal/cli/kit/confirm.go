@@ -24,7 +24,7 @@ func Keyboard() io.Reader {
 
 // Prompt asks before a step that gives videos or money away. Scripts are never asked.
 type Prompt struct {
-	keyboard io.Reader
+	keyboard *bufio.Reader // nil in a script
 	cmd      *cobra.Command
 	json     *bool
 	Yes      bool // asks nothing
@@ -32,7 +32,10 @@ type Prompt struct {
 
 // Confirming adds --yes to a command. json is its flag for JSON output.
 func Confirming(keyboard io.Reader, json *bool, cmd *cobra.Command) *Prompt {
-	p := &Prompt{keyboard: keyboard, cmd: cmd, json: json}
+	p := &Prompt{cmd: cmd, json: json}
+	if keyboard != nil {
+		p.keyboard = bufio.NewReader(keyboard)
+	}
 	cmd.Flags().BoolVarP(&p.Yes, "yes", "y", false, "do not ask for confirmation at a terminal")
 	return p
 }
@@ -46,24 +49,34 @@ func (p *Prompt) Err() io.Writer { return p.cmd.ErrOrStderr() }
 // IsWanted reports whether Ask would ask.
 func (p *Prompt) IsWanted() bool { return !p.Yes && p.keyboard != nil && !*p.json }
 
-// Ask fails unless the person at the terminal agrees.
-func (p *Prompt) Ask(ctx context.Context, statement string) error {
+// Ask prints some lines, and fails unless the person at the terminal agrees.
+func (p *Prompt) Ask(ctx context.Context, statements ...string) error {
 	if !p.IsWanted() {
 		return nil
 	}
-	fmt.Fprintf(p.Err(), "%s\nContinue? [y/N] ", Printable(statement))
-	answer := make(chan string, 1)
-	go func() { // a read of the terminal cannot be interrupted; it ends with the process
-		line, _ := bufio.NewReader(p.keyboard).ReadString('\n') // the end of the input means no
-		answer <- strings.ToLower(strings.TrimSpace(line))
-	}()
-	select {
-	case <-ctx.Done():
-		return ctx.Err()
-	case said := <-answer:
-		if said == "y" || said == "yes" {
-			return nil
-		}
+	for _, line := range statements {
+		fmt.Fprintln(p.Err(), Printable(line))
+	}
+
+	if agrees, err := p.Agrees(ctx, "Continue?"); agrees || err != nil {
+		return err
 	}
 	return fault.New("internal/cli/kit.ask", fault.Conflict, "not confirmed, so nothing was changed")
+}
+
+// Agrees asks for yes or no. Call it only if IsWanted.
+func (p *Prompt) Agrees(ctx context.Context, question string) (bool, error) {
+	fmt.Fprintf(p.Err(), "%s [y/N] ", Printable(question))
+	answer := make(chan string, 1)
+	go func() { // a read of the terminal cannot be interrupted; it ends with the process
+		line, _ := p.keyboard.ReadString('\n') // the end of the input means no
+		answer <- strings.ToLower(strings.TrimSpace(line))
+	}()
+
+	select {
+	case <-ctx.Done():
+		return false, ctx.Err()
+	case said := <-answer:
+		return said == "y" || said == "yes", nil
+	}
 }

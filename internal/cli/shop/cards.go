@@ -22,7 +22,7 @@ func CardsCmd(api *kit.API) *cobra.Command {
 		Example: "  streamgate cards connect --key-file stripe.key\n  streamgate passes sell 0xe7f1… --card --price '9 EUR'"}
 	parent.PersistentFlags().BoolVar(&api.JSON, "json", false, "print JSON")
 	parent.AddCommand(cardsConnectCmd(api), cardsShowCmd(api), cardsDisconnectCmd(api), cardsSalesCmd(api),
-		cardsEndSaleCmd(api), cardsOrdersCmd(api),
+		cardsEndSaleCmd(api), cardsOrdersCmd(api), cardsStopRenewalsCmd(api),
 		cardOrderCmd(api, "refund", "refund", "Refund an order or a member's last payment, and end the time that it paid for"),
 		cardOrderCmd(api, "stop-renewing", "stopRenewing", "Stop charging a member, who keeps the time that is paid for",
 			"membership.state", "membership.paid_until"),
@@ -120,8 +120,10 @@ type cardFigures struct {
 	Sales   []map[string]any `json:"card_sales"`
 	Income  []string
 	Problem string
+	Videos  string
 	Members *struct {
 		Count, New, Cancellations int
+		Renewing, Stopping        int
 		PastDue                   int      `json:"past_due"`
 		Income                    []string `json:"monthly_income"`
 	}
@@ -132,10 +134,17 @@ func (f cardFigures) print(api *kit.API) error {
 		return err
 	}
 
-	facts := []any{"single payments", strings.Join(f.Income, ", "), "not selling", f.Problem}
+	videos := map[string]string{
+		"none_yet": "none yet: buyers are told so before they pay",
+		"gone":     "the last one is gone: nobody can buy by card until there is one again",
+	}
+	facts := []any{"single payments", strings.Join(f.Income, ", "), "not selling", f.Problem, "videos", videos[f.Videos]}
 	if m := f.Members; m != nil {
 		facts = append(facts, "members", m.Count, "payment failed", m.PastDue, "new in 30 days", m.New,
-			"left in 30 days", m.Cancellations, "monthly income", strings.Join(m.Income, ", "))
+			"left in 30 days", m.Cancellations, "monthly income", strings.Join(m.Income, ", "), "renewing", m.Renewing)
+		if m.Stopping > 0 {
+			facts = append(facts, "being stopped", m.Stopping)
+		}
 	}
 	return printFacts(api, facts...)
 }

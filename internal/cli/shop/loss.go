@@ -1,0 +1,179 @@
+package shop
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/streamgate/streamgate/internal/cli/kit"
+	"github.com/streamgate/streamgate/internal/fault"
+)
+
+// Change is the body of POST /v1/videos:countLoss. Without an Action, it takes nothing from anybody.
+type Change struct {
+	Action string          `json:"action,omitempty"`
+	Videos []string        `json:"videos,omitempty"`
+	Series string          `json:"series,omitempty"`
+	Gate   json.RawMessage `json:"gate,omitempty"`
+}
+
+// LossPrompt says what a change takes from paying customers. It asks at a terminal, and only warns a script.
+type LossPrompt struct {
+	*kit.Prompt
+	api          *kit.API
+	stopRenewals bool
+}
+
+// ConfirmingLoss adds --yes and --stop-renewals to a command.
+func ConfirmingLoss(api *kit.API, cmd *cobra.Command) *LossPrompt {
+	p := &LossPrompt{Prompt: api.Confirming(cmd), api: api}
+	cmd.Flags().BoolVar(&p.stopRenewals, "stop-renewals", false, "stop charging the members of a pass that this leaves without a video")
+	return p
+}
+
+// Run calls apply once a change is confirmed. note is what else the question says, and may be empty.
+func (p *LossPrompt) Run(ctx context.Context, change Change, note string, apply func() error) error {
+	if change.Action == "" {
+		return apply()
+	}
+
+	var lost loss
+	if err := p.api.Call(ctx, "POST", "/v1/videos:countLoss", change, &lost); err != nil { // release 0.5 lacks the route
+		return p.RunUncounted(ctx, err, note, apply)
+	}
+	if err := p.confirm(ctx, lost.sentences(change), note); err != nil {
+		return err
+	}
+
+	// No renewal is stopped for a change that the origin refuses.
+	if err := apply(); err != nil {
+		return err
+	}
+	for _, pass := range lost.Passes {
+		if err := p.settleRenewals(ctx, pass); err != nil {
+			return fmt.Errorf("the change is made, but members go on paying until an owner runs '%s': %w", pass.stopCommand(), err)
+		}
+	}
+	return nil
+}
+
+// RunUncounted is Run for a change whose effect could not be read, because of cause.
+func (p *LossPrompt) RunUncounted(ctx context.Context, cause error, note string, apply func() error) error {
+	switch {
+	case p.stopRenewals: // there is no telling whose
+		return cause
+	case fault.KindOf(cause) == fault.Invalid: // the change itself will be refused, with a better message
+		return apply()
+	}
+
+	if err := p.confirm(ctx, loss{}.sentences(Change{}), note); err != nil {
+		return err
+	}
+	return apply()
+}
+
+func (p *LossPrompt) confirm(ctx context.Context, sentences []string, note string) error {
+	if !p.IsWanted() {
+		for _, s := range sentences {
+			fmt.Fprintln(p.Err(), "warning:", kit.Printable(s))
+		}
+		return nil
+	}
+
+	if note != "" {
+		sentences = append(sentences, note)
+	}
+	if len(sentences) == 0 {
+		return nil
+	}
+	return p.Ask(ctx, sentences...)
+}
+
+func (p *LossPrompt) settleRenewals(ctx context.Context, pass emptiedPass) (err error) {
+	if pass.Renewing == 0 {
+		return nil
+	}
+
+	stop := p.stopRenewals
+	if !stop && p.IsWanted() {
+		if stop, err = p.Agrees(ctx, fmt.Sprintf("Stop the renewals of %q? %s", pass.Name, afterStopping)); err != nil {
+			return err
+		}
+	}
+	if !stop {
+		fmt.Fprintln(p.Err(), "Members go on paying. To stop that:", kit.Printable(pass.stopCommand()))
+		return nil
+	}
+
+	started, err := stopRenewals(ctx, p.api, pass.Contract)
+	if err == nil {
+		fmt.Fprintln(p.Err(), kit.Printable(started.describe(pass.Contract)))
+	}
+	return err
+}
+
+// loss is the answer of POST /v1/videos:countLoss.
+type loss struct {
+	Customers int
+	Exact     bool
+	Passes    []emptiedPass `json:"emptied_passes"`
+	Copies    int           `json:"unfinished_copies"`
+}
+
+func (l loss) sentences(change Change) (out []string) {
+	customers, effect := kit.Counted(l.Customers, "paying customer"), "lose access"
+	if change.Action == "postpone" {
+		effect = "have to wait longer"
+	}
+
+	switch {
+	case l.Customers > 0 && l.Exact:
+		out = append(out, fmt.Sprintf("%s will %s.", customers, effect))
+	case l.Customers > 0:
+		out = append(out, fmt.Sprintf("About %s will %s. Not all holders could be read.", customers, effect))
+	case !l.Exact:
+		out = append(out, fmt.Sprintf("Paying customers may %s. They could not be counted.", effect))
+	}
+
+	if l.Copies > 0 {
+		out = append(out, "A copy or clip of it is still being made, and will fail.")
+	}
+	for _, pass := range l.Passes {
+		out = append(out, pass.describe())
+	}
+	return out
+}
+
+type emptiedPass struct {
+	Contract, Name string
+	Prices         []struct{ Price, Every string }
+	ChainSales     int `json:"chain_sales"`
+	Renewing       int
+}
+
+func (p emptiedPass) stopCommand() string { return "streamgate cards stop-renewals " + p.Contract }
+
+func (p emptiedPass) describe() string {
+	var prices []string
+	for _, one := range p.Prices {
+		if one.Every != "" {
+			one.Price += " a " + one.Every
+		}
+		prices = append(prices, one.Price)
+	}
+
+	text := fmt.Sprintf("The pass %q will have no video left.", p.Name)
+	if len(prices) > 0 {
+		text += fmt.Sprintf(" It stops selling (%s) until it has one again.", strings.Join(prices, ", "))
+	}
+	if p.ChainSales > 0 {
+		text += " No page will offer its sales on the chain, but their contracts stay open until you end them."
+	}
+	if p.Renewing > 0 {
+		text += fmt.Sprintf(" It has %s.", kit.Counted(p.Renewing, "renewing member"))
+	}
+	return text
+}
