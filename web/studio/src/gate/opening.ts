@@ -18,4 +18,4 @@ export async function openingOf(
 export const openingText = ({ opened: n, everybody }: Opening): string =>
   everybody
     ? t('Everybody will be able to watch {n} videos that need a pass now.', { n })
-    : t('More people will be able to watch {n} videos.', { n });
+    : t('Anybody who meets the new rule will be able to watch {n} videos.', { n });

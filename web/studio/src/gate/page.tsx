@@ -1,6 +1,7 @@
 // The page on which creators say who may watch. It asks before a rule opens videos or shuts people out.
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { type EmptiedPass, isHarmless, lossOf, stopRenewals } from '../customers/loss';
 import { Fault } from '../ui/bits';
 import { t } from '../lang';
 import { go, to } from '../route';
@@ -37,28 +38,29 @@ export function GatePage({ of, back, gate: stored, warning, store, makeFree }: P
   useEffect(() => {
     if (first) void affected(kind, id).then((all) => setWaiting(all.some((v) => v.publish && !v.gate)), () => setWaiting(false));
   }, [first, kind, id]);
-  const commit = async (gate: Gate): Promise<void> => {
+  const commit = async (gate: Gate, toStop: EmptiedPass[] = []): Promise<void> => {
     setAsked(undefined);
     await store(gate);
     setSaved(gate);
+    await stopRenewals(toStop);
     if (first) go(back);
   };
   const save = (gate: Gate): void => void act.run(async () => {
     const videos = await affected(kind, id);
     const target = kind === 'series' ? { series: id } : { videos: [id] };
-    const [impact, opened] = await Promise.all([impactOf(videos, gate), openingOf(gate, target)]);
+    const [impact, opened, loss] = await Promise.all([impactOf(videos, gate), openingOf(gate, target), lossOf({ action: 'set_gate', gate, ...target })]);
     const isOwnDraft = kind !== 'series' && opened?.published === 0; // publishing it is a step of its own
     const opening = isOwnDraft ? undefined : opened;
     const own = first ? videos.filter((v) => v.gate && JSON.stringify(v.gate) !== JSON.stringify(gate)).length : 0;
     const replaces = own > 0 ? t('The rule of “{series}” replaces that of {n} videos.', { series: of, n: own }) : '';
-    if (impact || opening || replaces) setAsked({ gate, impact, opening, replaces });
+    if (impact || opening || replaces || !isHarmless(loss)) setAsked({ gate, impact, opening, loss, replaces });
     else await commit(gate);
   });
   const cancel = (): void => setAsked(undefined);
   const onlyThis = makeFree && asked?.opening?.everybody ? (): void => void act.run(makeFree) : undefined;
   const status = (
     <>
-      {asked && <RuleWarning {...asked} save={() => void act.run(() => commit(asked.gate))} onlyThis={onlyThis} cancel={cancel} />}
+      {asked && <RuleWarning {...asked} save={(toStop) => void act.run(() => commit(asked.gate, toStop))} onlyThis={onlyThis} cancel={cancel} />}
       <Fault error={act.error} />
     </>
   );

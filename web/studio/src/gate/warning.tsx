@@ -1,5 +1,7 @@
 // Asks before a rule is saved that opens videos, shuts people out, or replaces the rules of a series' videos.
 import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { type EmptiedPass, type Loss, LossDetails } from '../customers/loss';
 import { focus } from '../ui/bits';
 import { t } from '../lang';
 import type { Impact } from './impact';
@@ -26,23 +28,25 @@ export interface Consequences {
   /** Undefined if nobody is shut out. */
   impact: Impact | undefined;
   opening: Opening | undefined;
+  loss: Loss;
   /** Says which rules are lost, or is empty. */
   replaces: string;
 }
 
 /** The question, and the label of the button that saves. */
-function wordsFor({ impact, opening }: Consequences): [string, string] {
+function wordsFor({ impact, opening, loss, replaces }: Consequences): [string, string] {
   if (opening?.everybody) {
     const n = opening.opened;
     return [t('Open {n} videos to everybody?', { n }), t('Open all {n} videos', { n })];
   }
-  if (impact) return [t('Save this rule and shut people out?'), t('Save anyway')];
+  if (impact || loss.customers > 0) return [t('Save this rule and shut people out?'), t('Save anyway')];
   if (opening) return [t('Open {n} videos to more people?', { n: opening.opened }), t('Save anyway')];
+  if (!replaces) return [t('Save this rule?'), t('Save anyway')];
   return [t('Use this rule for all videos?'), t('Save')];
 }
 
 interface Props extends Consequences {
-  save: () => void;
+  save: (toStop: EmptiedPass[]) => void;
   /** Makes one episode free instead. */
   onlyThis: (() => void) | undefined;
   cancel: () => void;
@@ -50,22 +54,27 @@ interface Props extends Consequences {
 
 export function RuleWarning({ save, onlyThis, cancel, ...what }: Props): JSX.Element {
   const [question, yes] = wordsFor(what);
+  const [toStop, setToStop] = useState<EmptiedPass[]>([]);
+  const admitsNobody = what.impact?.after === 0;
   const all = [
-    what.opening && openingText(what.opening),
+    !admitsNobody && what.opening && openingText(what.opening),
     ...(what.impact ? sentences(what.impact) : []),
     what.replaces,
   ];
   return (
     <div class="sure shut-out" role="alertdialog" aria-labelledby="shut-out" aria-describedby="shut-out-who">
       <b id="shut-out">{question}</b>
-      <p id="shut-out-who">{all.filter(Boolean).join(' ')}</p>
+      <div id="shut-out-who" class="effects">
+        <p>{all.filter(Boolean).join(' ')}</p>
+        <LossDetails loss={what.loss} toStop={toStop} setToStop={setToStop} />
+      </div>
       <p class="buttons">
         {onlyThis && (
           <button type="button" class="main" onClick={onlyThis}>
             {t('Only this video')}
           </button>
         )}
-        <button type="button" class="stop" onClick={save}>
+        <button type="button" class="stop" onClick={() => save(toStop)}>
           {yes}
         </button>
         <button type="button" ref={focus} onClick={cancel}>

@@ -2,19 +2,14 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { call } from '../api';
-import { Confirm, Fault } from '../ui/bits';
+import { ConfirmLoss, type EmptiedPass, type LossQuestion, stopRenewals } from '../customers/loss';
+import { Fault } from '../ui/bits';
 import { t } from '../lang';
 import type { Activity } from '../activity/events';
 import { remove } from '../video/actions';
-import { seriesQuestion } from '../series/rule';
+import { joinQuestion } from '../series/join';
 import type { Video } from '../types';
 import { useAct, useSeries } from '../use';
-
-interface Question {
-  question: string;
-  yes: string;
-  does: () => void;
-}
 
 async function changeAll(videos: Video[], what: Record<string, unknown>): Promise<void> {
   const answer = await call<{ results: { problem?: { detail: string } }[] }>('POST', '/v1/videos:batch', { videos: videos.map((v) => v.id), ...what });
@@ -25,10 +20,12 @@ async function changeAll(videos: Video[], what: Record<string, unknown>): Promis
 export function Several({ picked, activity, done }: { picked: Video[]; activity?: Activity | undefined; done: () => void }): JSX.Element {
   const series = useSeries();
   const act = useAct();
-  const [asked, ask] = useState<Question>();
+  const [asked, ask] = useState<LossQuestion>();
   useEffect(() => ask(undefined), [picked.length]); // the question was about another selection
   const run = (what: () => Promise<void>): void => void act.run(what).then((ok) => ok && done());
-  const change = (videos: Video[], what: Record<string, unknown>): void => run(() => changeAll(videos, what));
+  const change = (videos: Video[], what: Record<string, unknown>) => (toStop: EmptiedPass[]): void =>
+    run(() => changeAll(videos, what).then(() => stopRenewals(toStop)));
+  const ids = picked.map((v) => v.id);
   const viewers = (activity?.videos ?? []).filter((a) => picked.some((v) => v.id === a.video)).reduce((n, a) => n + a.watching, 0);
   const watching = viewers > 0 ? ` ${t('{n} people are watching now.', { n: viewers })}` : '';
   const publish = (): void => {
@@ -36,26 +33,33 @@ export function Several({ picked, activity, done }: { picked: Video[]; activity?
     const rest = picked.length - ruled.length;
     const skipped = rest > 0 ? t('{n} videos have no rule yet and stay unpublished. Choose who may watch first.', { n: rest }) : '';
     if (ruled.length === 0) run(() => Promise.reject(new Error(skipped)));
-    else ask({ question: `${t('Publish {n} videos now?', { n: ruled.length })} ${skipped}`, yes: t('Publish'), does: () => change(ruled, { publish: true }) });
+    else ask({ question: `${t('Publish {n} videos now?', { n: ruled.length })} ${skipped}`, yes: t('Publish'), does: change(ruled, { publish: true }) });
   };
-  const unpublish = (): void => ask({ question: t('Unpublish {n} videos? Viewers lose the picture at once.', { n: picked.length }) + watching, yes: t('Unpublish'), does: () => change(picked, { publish: false }) });
+  const unpublish = (): void => ask({
+    question: t('Unpublish {n} videos? Viewers lose the picture at once.', { n: picked.length }) + watching,
+    change: { action: 'unpublish', videos: ids },
+    yes: t('Unpublish'),
+    does: change(picked, { publish: false }),
+  });
   const removeAll = (): void => ask({
     question: t('Delete {n} videos for good? Their links stop working.', { n: picked.length }) + watching,
+    change: { action: 'delete', videos: ids },
     yes: t('Delete'),
-    does: () => run(async () => {
+    does: (toStop) => run(async () => {
       for (const v of picked) await remove(v.id);
+      await stopRenewals(toStop);
     }),
   });
   const move = (id: string): void => void act.run(async () => {
     const patch = { patch: { series: id } };
-    const question = await seriesQuestion(picked, series.find((s) => s.id === id));
-    if (question) ask({ question, yes: t('Continue'), does: () => change(picked, patch) });
+    const question = await joinQuestion(picked, id, series);
+    if (question) ask({ ...question, does: change(picked, patch) });
     else await changeAll(picked, patch).then(done);
   });
   return (
     <section class="panel lower several" aria-label={t('Selected videos')}>
       <p><b>{t('{n} videos', { n: picked.length })}</b></p>
-      {asked ? <Confirm {...asked} close={() => ask(undefined)} /> : (
+      {asked ? <ConfirmLoss {...asked} close={() => ask(undefined)} /> : (
         <p class="buttons">
           <button type="button" disabled={act.busy} onClick={publish}>{t('Publish')}</button>
           <button type="button" disabled={act.busy} onClick={unpublish}>{t('Unpublish')}</button>

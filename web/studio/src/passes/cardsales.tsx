@@ -12,9 +12,10 @@ import { useAct, useLoad } from '../use';
 import { CardAccount, type Cards } from './cardaccount';
 import { SellByCard } from './cardsell';
 import type { Pass, Schemas } from './pass';
+import { Renewals } from './renewals';
 import { termText } from './validity';
 
-export type CardFigures = Schemas['ListCardSalesResponse'];
+export type CardFigures = Schemas['ListCardSalesResponse'] & { videos?: string };
 
 /** Amounts in several currencies. */
 export const sumsText = (sums: string[]): string => sums.map(amountText).join(' + ') || '0';
@@ -44,6 +45,8 @@ export function CardSales({ pass }: { pass: Pass }): JSX.Element {
       {cards.data && <CardAccount cards={cards.data} changed={reload} />}
       {selling && <SellByCard pass={pass} currency={cards.data?.account?.currency ?? 'USD'} close={reload} />}
       {list.data && sales.length > 0 && <Figures of={list.data} />}
+      {list.data?.members && <Renewals contract={pass.contract} members={list.data.members} changed={list.reload} />}
+      {list.data && <WithoutVideos of={list.data} />}
       {list.data?.problem && (
         <p class="note stop lower" role="status">
           {t('Nobody can buy right now.')} {sentence(list.data.problem)}
@@ -60,11 +63,22 @@ export function CardSales({ pass }: { pass: Pass }): JSX.Element {
       {sales.length > 0 && (
         <ul class="sheet" aria-label={t('Prices by card')}>
           {sales.map((s) => (
-            <Line key={s.id} sale={s} changed={reload} />
+            <Line key={s.id} sale={s} isPaused={list.data?.videos === 'gone'} changed={reload} />
           ))}
         </ul>
       )}
     </section>
+  );
+}
+
+function WithoutVideos({ of: { videos } }: { of: CardFigures }): JSX.Element | null {
+  if (!videos) return null;
+  return (
+    <p class={videos === 'gone' ? 'note stop lower' : 'note lower'} role="status">
+      {videos === 'gone'
+        ? t('This pass has lost its last video. Nobody can buy it by card until it has one again.')
+        : t('This pass has no published video yet. Buyers are told so before they pay.')}
+    </p>
   );
 }
 
@@ -100,11 +114,20 @@ function Figures({ of: { income, members: m } }: { of: CardFigures }): JSX.Eleme
   );
 }
 
-function Line({ sale: s, changed }: { sale: Schemas['CardSale']; changed: () => void }): JSX.Element {
+function Line({
+  sale: s,
+  isPaused,
+  changed,
+}: {
+  sale: Schemas['CardSale'];
+  isPaused: boolean;
+  changed: () => void;
+}): JSX.Element {
   const may = useMay('videos:write');
   const act = useAct();
   const end = (): void =>
     void act.run(() => call('POST', `/v1/passes/${s.contract}/card_sales/${s.id}:end`)).then(changed);
+  const whileOpen = isPaused ? t('Paused') : t('On sale');
   const notes = [
     t('{sold} sold', { sold: s.sold }),
     s.lasts_seconds && termText(s.lasts_seconds),
@@ -121,7 +144,7 @@ function Line({ sale: s, changed }: { sale: Schemas['CardSale']; changed: () => 
         <p class="note">{notes.filter(Boolean).join(' · ')}</p>
       </div>
       <p>
-        <Ring is={s.ended_at ? 'no' : 'in'} /> {s.ended_at ? t('Ended') : t('On sale')}
+        <Ring is={s.ended_at || isPaused ? 'no' : 'in'} /> {s.ended_at ? t('Ended') : whileOpen}
       </p>
       <div class="buttons">
         {may && !s.ended_at && (

@@ -3,10 +3,11 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { field, useAutosave } from '../saving/autosave';
 import { NotSaved } from '../saving/failures';
-import { Confirm, Fault } from '../ui/bits';
+import { ConfirmLoss, type EmptiedPass, type LossQuestion, stopRenewals } from '../customers/loss';
+import { Fault } from '../ui/bits';
 import { t } from '../lang';
 import { change } from './actions';
-import { seriesQuestion } from '../series/rule';
+import { joinQuestion } from '../series/join';
 import { useAct, useSeries } from '../use';
 import type { SectionProps } from './section';
 import { Title } from './title';
@@ -29,12 +30,16 @@ export function About({ video: v, save, store }: SectionProps): JSX.Element {
 
 function InSeries({ video: v, save }: Pick<SectionProps, 'video' | 'save'>): JSX.Element | null {
   const all = useSeries();
-  const [chosen, setChosen] = useState<{ id: string; question: string }>(); // but not confirmed yet
+  const [chosen, setChosen] = useState<{ id: string; question: Omit<LossQuestion, 'does'> }>(); // but not confirmed yet
   const act = useAct();
   if (all.length === 0) return null;
-  const move = (series: string): void => void save(() => change(v.id, { series }));
+  const move = (series: string, toStop: EmptiedPass[] = []): void => void save(async () => {
+    const moved = await change(v.id, { series });
+    await stopRenewals(toStop);
+    return moved;
+  });
   const choose = (id: string): void => void act.run(async () => {
-    const question = await seriesQuestion([v], all.find((s) => s.id === id));
+    const question = await joinQuestion([v], id, all);
     setChosen(question ? { id, question } : undefined);
     if (!question) move(id);
   });
@@ -45,7 +50,7 @@ function InSeries({ video: v, save }: Pick<SectionProps, 'video' | 'save'>): JSX
         <option value="">{t('None')}</option>
         {all.map((s) => <option key={s.id} value={s.id}>{s.title}</option>)}
       </select>
-      {chosen && <Confirm question={chosen.question} yes={t('Add to series')} does={() => move(chosen.id)} close={() => setChosen(undefined)} />}
+      {chosen && <ConfirmLoss {...chosen.question} does={(toStop) => move(chosen.id, toStop)} close={() => setChosen(undefined)} />}
       <Fault error={act.error} />
     </div>
   );

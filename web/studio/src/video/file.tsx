@@ -1,7 +1,7 @@
 // The file behind a video, and the end of both.
 import type { JSX } from 'preact';
 import { clock } from '../../../player/src/text/clock';
-import { ConfirmButton } from '../ui/bits';
+import { ConfirmLossButton, type EmptiedPass, stopRenewals } from '../customers/loss';
 import { bytes } from '../format';
 import { t } from '../lang';
 import { isOpenShow } from '../live/show';
@@ -21,8 +21,9 @@ export function TheFile(part: SectionProps): JSX.Element {
   const mayDownload = useIsOwner();
   const sending = useUploads().find((u) => u.video === v.id && u.state === 'failed');
   const facts = [duration(v) > 0 && clock(duration(v)), v.source && `${v.source.width} × ${v.source.height}`, v.source && bytes(v.source.size_bytes)].filter(Boolean).join(', ');
-  const end = (): void => void save(async () => {
+  const end = (toStop: EmptiedPass[]): void => void save(async () => {
     await remove(v.id);
+    await stopRenewals(toStop);
     go(to('videos'), true);
     return v;
   });
@@ -36,7 +37,8 @@ export function TheFile(part: SectionProps): JSX.Element {
       {!v.source?.card && !v.traced && <AV1 {...part} />}
       {prepared(v) && !isOpenShow(v) && <Replace {...part} />}
       <div class="up2 buttons">
-        <ConfirmButton class="plain flush stop" label={t('Delete this video')} question={t('Delete it for good? Its link stops working, and anyone watching is stopped.')} yes={t('Delete')} does={end} />
+        <ConfirmLossButton class="plain flush stop" label={t('Delete this video')} change={{ action: 'delete', videos: [v.id] }}
+          question={t('Delete it for good? Its link stops working, and anyone watching is stopped.')} yes={t('Delete')} does={end} />
       </div>
     </section>
   );

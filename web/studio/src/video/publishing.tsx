@@ -2,7 +2,8 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { call } from '../api';
-import { Confirm, Fault, Ring } from '../ui/bits';
+import { type Change, ConfirmLoss, type EmptiedPass, isHarmless, lossOf, type LossQuestion, PostponeNote, stopRenewals } from '../customers/loss';
+import { Fault, Ring } from '../ui/bits';
 import { day, relative, time } from '../format';
 import { spoken, t } from '../lang';
 import type { Activity } from '../activity/events';
@@ -19,6 +20,8 @@ import type { SectionProps } from './section';
 export function local(at: Date): string {
   return new Date(at.getTime() - at.getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
 }
+
+const unpublishing = (id: string): Change => ({ action: 'unpublish', videos: [id] });
 
 const nextHour = (): Date => new Date(Math.ceil(Date.now() / 3_600_000) * 3_600_000);
 
@@ -51,12 +54,22 @@ function Planned({ video: v, save, busy, move }: SectionProps & { move: () => vo
     : rehearses(v) ? [t('Waiting room is open'), t('Viewers wait there until you go live.')]
     : isOpenShow(v) ? [t('Waiting room is open'), t('The show starts as soon as your encoder sends.')]
     : [t('Publishing when ready'), live ? t('Viewers can already watch the part that is prepared.') : t('As soon as the video is prepared.')];
-  const stop = (): void => void save(async () => {
+  const stop = (toStop: EmptiedPass[] = []): void => void save(async () => {
     const now = live ? v : await call<Video>('GET', videoPath(v.id));
-    if (live || !now.playable) return unpublish(v.id);
+    if (live || !now.playable) {
+      const draft = await unpublish(v.id);
+      await stopRenewals(toStop);
+      return draft;
+    }
     setAsked(true); // it was published meanwhile, so viewers would lose it
     return now;
   });
+  const isShown = live || v.announce || v.show;
+  const askOrStop = async (): Promise<void> => {
+    if (!isShown && isHarmless(await lossOf(unpublishing(v.id)))) stop();
+    else setAsked(true);
+  };
+  const draftQuestion = isShown ? t('Keep it as a draft? Its link stops showing the announcement.') : t('Keep it as a draft?');
   return (
     <>
       <p class="state"><Ring is={live ? 'in' : 'idle'} /><span>{title}</span><small>{note}</small></p>
@@ -73,21 +86,22 @@ function Planned({ video: v, save, busy, move }: SectionProps & { move: () => vo
       )}
       {at && <p class="up2"><button type="button" class="full" disabled={busy} onClick={move}>{t('Change the time')}</button></p>}
       <p class="up2">
-        {!asked ? <button type="button" class="full" disabled={busy} onClick={live || v.announce || v.show ? () => setAsked(true) : stop}>
+        {!asked ? <button type="button" class="full" disabled={busy} onClick={() => void askOrStop()}>
             {live ? t('Unpublish') : at ? t('Cancel the schedule') : t('Keep as a draft')}
           </button>
           : live ? <AskToUnpublish id={v.id} does={stop} close={() => setAsked(false)} />
-          : <Confirm question={t('Keep it as a draft? Its link stops showing the announcement.')} yes={t('Keep as a draft')} does={stop} close={() => setAsked(false)} />}
+          : <ConfirmLoss question={draftQuestion} change={unpublishing(v.id)} yes={t('Keep as a draft')} does={stop} close={() => setAsked(false)} />}
       </p>
     </>
   );
 }
 
-function AskToUnpublish({ id, does, close }: { id: string; does: () => void; close: () => void }): JSX.Element {
+function AskToUnpublish({ id, does, close }: { id: string; does: LossQuestion['does']; close: () => void }): JSX.Element {
   const activity = useLoad<Activity>(useMay('sessions:read') ? '/v1/activity' : null, 5_000).data;
   const n = activity && (activity.videos.find((a) => a.video === id)?.watching ?? 0);
   const who = n === undefined ? t('Anyone who is watching is stopped at once.') : n === 0 ? t('Nobody is watching now.') : t('{n} people are watching now and will be stopped at once.', { n });
-  return <Confirm question={`${t('Unpublish this video? Its link stops working until you publish it again.')} ${who}`} yes={t('Unpublish')} does={does} close={close} />;
+  const question = `${t('Unpublish this video? Its link stops working until you publish it again.')} ${who}`;
+  return <ConfirmLoss question={question} change={unpublishing(id)} yes={t('Unpublish')} does={does} close={close} />;
 }
 
 /** Publishes a draft, schedules it, or moves its time. */
@@ -112,6 +126,7 @@ function Plan({ video: v, save, busy, done }: SectionProps & { done: () => void 
         {later && <p class="when"><input type="datetime-local" aria-label={t('Day and time')} aria-describedby="zone" aria-invalid={!ahead} min={local(new Date())} value={text} onInput={(e) => setText(e.currentTarget.value)} /></p>}
         {later && <p id="zone" class={ahead ? 'when note' : 'when stop'}>{ahead ? zoneAndDistance(at) : t('Choose a day and time in the future.')}</p>}
       </fieldset>
+      {later && v.publish_at && at > new Date(v.publish_at) && <PostponeNote video={v.id} />}
       {later && !isOpenShow(v) && <Announce on={announce} disabled={busy} set={setAnnounce} />}
       {!later && rehearses(v) && (
         <p class="note">{t('Publishing ends the rehearsal: viewers get what your encoder sends.')}</p>

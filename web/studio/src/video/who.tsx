@@ -1,6 +1,7 @@
 // Who may watch, in a sentence, with the way to change it.
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import { ConfirmLossButton, type EmptiedPass, stopRenewals } from '../customers/loss';
 import { useCount } from '../gate/count';
 import { GivePasses } from '../passes/give';
 import { Sentence } from '../gate/sentence';
@@ -18,7 +19,11 @@ export function WhoMayWatch({ video: v, may, save }: SectionProps): JSX.Element 
   const isFree = !!shared && !!v.free;
   const [arrived, setArrived] = useState(0);
   const count = useCount(v.gate && !v.gate.public ? v.gate : undefined, arrived);
-  const setFree = (free: boolean) => (): void => void save(() => change(v.id, { free }));
+  const setFree = (free: boolean) => (toStop: EmptiedPass[] = []): void => void save(async () => {
+const changed = await change(v.id, { free });
+await stopRenewals(toStop);
+return changed;
+});
   return (
     <section class="panel">
       <h2>{t('Who may watch')}</h2>
@@ -42,7 +47,7 @@ export function WhoMayWatch({ video: v, may, save }: SectionProps): JSX.Element 
             </a>
           )}
           {shared && !isFree && !v.gate?.public && (
-            <ConfirmButton
+            <ConfirmLossButton change={{ action: 'set_gate', videos: [v.id], gate: { public: true } }}
               label={t('Make it a free episode')}
               question={t('Let everybody watch this one video? The others of the series keep their rule.')}
               yes={t('Make it free')}
