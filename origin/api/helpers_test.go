@@ -23,7 +23,6 @@ import (
 	"github.com/streamgate/streamgate/internal/client/clienttest"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/model/gate"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/node/demo/fakestripe"
@@ -230,8 +229,6 @@ func (w *origin) await(what string, reached func() bool) {
 func readGate(raw json.RawMessage) (json.RawMessage, error) {
 	return bytes.TrimSpace(raw), checkGate(raw)
 }
-
-func parseGate(raw json.RawMessage) (model.Gate, error) { return gate.Parse(raw, gate.Known{}) }
 
 func checkGate(raw json.RawMessage) error {
 	if text := string(bytes.TrimSpace(raw)); text != `{"public":true}` && text != onlyAda {

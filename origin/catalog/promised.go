@@ -21,12 +21,9 @@ func (c *Catalog) Promised() (out []Promised) {
 	defer c.index.mu.RUnlock()
 
 	for _, e := range c.index.newest {
-		isDraft := !e.isVisible() && !e.Publish && e.PublishAt.IsZero()
-		if isDraft || e.Gate == nil || e.Replaces != nil || e.Creator == TestCreator {
-			continue
+		if stage := e.stage(); stage != withheld {
+			out = append(out, Promised{ID: e.ID, Gate: e.Gate, Series: e.Series, Free: e.isFree(), Available: stage == available})
 		}
-		isGrowing := e.Publish && e.State == model.Transcoding
-		out = append(out, Promised{ID: e.ID, Gate: e.Gate, Series: e.Series, Free: e.isFree(), Available: e.isVisible() || isGrowing})
 	}
 	return out
 }

@@ -151,6 +151,10 @@ step('deleting the last lesson names prices and members, and stops their renewal
   await open(`pass/${demo.chain_id}-${knots.pass}/sales`);
   await page.getByText('0 memberships will renew.').waitFor();
   assert.equal((await membersOf(knots)).count, 2);
+
+  await page.getByText('This pass has lost its last video.').waitFor();
+  await studio.review('loss-gone');
+  assert.match(command(demo, ['cards', 'sales', knots.pass]), /the last one is gone/);
 });
 
 step('the copy outlives its original', async () => {
@@ -164,6 +168,7 @@ step('the copy outlives its original', async () => {
 
 step('the renewals of a pass can also be stopped on its page', async () => {
   await open(`pass/${demo.chain_id}-${sails.pass}/sales`);
+  await page.getByText('This pass has no published video yet.').waitFor();
   await studio.press('Stop all renewals');
   await says('Stop charging 1 member?');
   await studio.review('loss-renewals');

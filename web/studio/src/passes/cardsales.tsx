@@ -15,7 +15,7 @@ import type { Pass, Schemas } from './pass';
 import { Renewals } from './renewals';
 import { termText } from './validity';
 
-export type CardFigures = Schemas['ListCardSalesResponse'] & { videos?: string };
+export type CardFigures = Schemas['ListCardSalesResponse'];
 
 /** Amounts in several currencies. */
 export const sumsText = (sums: string[]): string => sums.map(amountText).join(' + ') || '0';
