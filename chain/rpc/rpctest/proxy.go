@@ -59,9 +59,10 @@ type Fault struct {
 
 // Proxy is a provider that a test controls. Safe for concurrent use.
 type Proxy struct {
-	logs   atomic.Int64
-	target string // host:port
-	server *httptest.Server
+	logs     atomic.Int64
+	target   string // host:port
+	server   *httptest.Server
+	distance time.Duration // the least Fault.Delay
 
 	mu      sync.Mutex // guards the rest
 	fault   Fault
@@ -74,9 +75,12 @@ type Proxy struct {
 }
 
 // New starts a proxy in front of a node's HTTP address. It stops with the test.
-func New(t testing.TB, target string) *Proxy {
+func New(t testing.TB, target string) *Proxy { return NewDistant(t, target, 0) }
+
+// NewDistant is New for a provider whose requests over HTTP take a round trip longer, whatever its Fault.
+func NewDistant(t testing.TB, target string, roundTrip time.Duration) *Proxy {
 	t.Helper()
-	p := &Proxy{target: strings.TrimPrefix(target, "http://"), changed: make(chan struct{}), sockets: map[net.Conn]struct{}{}}
+	p := &Proxy{target: strings.TrimPrefix(target, "http://"), distance: roundTrip, changed: make(chan struct{}), sockets: map[net.Conn]struct{}{}}
 	p.server = httptest.NewServer(p)
 	t.Cleanup(func() {
 		p.Set(Fault{})
@@ -187,7 +191,7 @@ func (p *Proxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	p.bodies = append(p.bodies, string(body))
 	p.mu.Unlock()
 	f, _ := p.now()
-	time.Sleep(f.Delay)
+	time.Sleep(max(f.Delay, p.distance))
 	if f.Mixed > 0 || f.Lag.Blocks > 0 {
 		f.late = p.other()
 	}

@@ -46,7 +46,7 @@ func BenchmarkClaims(b *testing.B) {
 }
 
 func benchClaims(b *testing.B, every time.Duration) {
-	s := setup{blockTime: every, maxPending: 16, oneProvider: true}
+	s := setup{roundTrip: providerDelay, blockTime: every, maxPending: 16, oneProvider: true}
 	if !*noBudget {
 		s.budget.PerSecond = 25
 	}

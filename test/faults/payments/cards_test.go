@@ -17,6 +17,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/passkey/passkeytest"
 	"github.com/streamgate/streamgate/node/demo/fakestripe"
+	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/netlab"
 	"github.com/streamgate/streamgate/test/harness/wait"
 )
@@ -77,7 +78,7 @@ func TestCardsABuyerCannotPayTwice(t *testing.T) {
 }
 
 func TestCardsTheBuyersReturnIsEnoughForAPass(t *testing.T) {
-	w := newCardWorld(t, noPoll)
+	w := withStripe(newWorld(t, setup{roundTrip: harness.ProviderDelay}), noPoll)
 	p, err := w.tryCheckout(w.sell("--price", "980 JPY", "--promotion-codes"), w.newAccount(), "")
 	w.must(err)
 	w.must(w.stripe.Pay(p.URL, fakestripe.Buyer{Email: "ida@yard.example", FullDiscount: true}))

@@ -222,7 +222,7 @@ func TestGapInTheNoncesIsFilled(t *testing.T) {
 }
 
 func TestNewWorkIsSentWithoutWaitingForABlock(t *testing.T) {
-	w := newWorld(t, setup{})
+	w := newWorld(t, setup{roundTrip: time.Millisecond}) // the limit is for the origin's own delays
 	w.chain.Pause()
 	for i := 1; i < 16; i++ { // more would be minted in batches
 		began := time.Now()

@@ -87,7 +87,8 @@ func TestBurnGoesFirstWhenThePoolIsFull(t *testing.T) {
 	wait.Until(t, "the claims wait for the pool", func() bool { return w.saw("eth_estimateGas") >= estimated+8 })
 	w.must(w.cancel(refunded.ID))
 	burn := fmt.Sprintf("%x", bindings.NewAccessPass().PackRevoke(refunded.tokenID()))
-	wait.Until(t, "the burn is offered to the node", func() bool { return w.saw(burn) > 1 }) // after its estimate
+	// Its estimates have the call as a value of its own. Only a transaction has it within other bytes.
+	wait.Until(t, "the burn is offered to the node", func() bool { return w.saw(burn) > w.saw("0x"+burn) })
 	w.chain.Mine()
 	w.awaitPending(1)
 	w.chain.Mine()

@@ -64,7 +64,7 @@ func (g *giveaway) wantOnePassForOnePrice(c signedClaim) {
 func TestWalletsWithoutCoinsBuyForDollars(t *testing.T) {
 	t.Parallel()
 	hardfork.Each(t, func(t *testing.T, amsterdam bool) {
-		g := newDollarSale(t, setup{amsterdam: amsterdam})
+		g := newDollarSale(t, setup{amsterdam: amsterdam, roundTrip: harness.ProviderDelay})
 		for _, wallet := range []signer{g.keyWallet(0), g.undeployedWallet()} {
 			c := g.buyer(wallet)
 			g.awaitPass(c, g.send(c))

@@ -62,10 +62,13 @@ func newGiveaway(t *testing.T, s setup) *giveaway {
 	return g
 }
 
-// offer makes a sale the video's only one.
-func (g *giveaway) offer(sale string) {
-	g.sale = sale
-	offer := map[string]any{"sales": []any{map[string]any{"chain": harness.ChainID, "contract": sale}}}
+// offer makes sales the video's only ones. Claims are for the first.
+func (g *giveaway) offer(sales ...string) {
+	g.sale = sales[0]
+	offer := map[string][]any{}
+	for _, sale := range sales {
+		offer["sales"] = append(offer["sales"], map[string]any{"chain": harness.ChainID, "contract": sale})
+	}
 	wait.Eventually(g.t, "the video offers the sale", func(ctx context.Context) error {
 		return g.call(ctx, http.MethodPut, "/v1/videos/"+g.video+"/offer", offer, nil)
 	})
@@ -114,19 +117,24 @@ type signedClaim struct {
 	body   map[string]any
 }
 
-// signClaim does what the player does before it sends a claim.
-func (g *giveaway) signClaim(s signer) signedClaim {
+func (g *giveaway) signIn(s signer) (token string) {
 	g.t.Helper()
-	c := signedClaim{wallet: s.address}
 	wait.Eventually(g.t, "the viewer signs in", func(ctx context.Context) error {
 		challenge, err := g.browser.Challenge(ctx, g.edge, s.address.Hex())
 		if err != nil {
 			return err
 		}
 		hash := sig.Hash(challenge.Message)
-		c.token, err = g.browser.Verify(ctx, g.edge, challenge.Message, hexutil.Encode(s.sign(hash[:])))
+		token, err = g.browser.Verify(ctx, g.edge, challenge.Message, hexutil.Encode(s.sign(hash[:])))
 		return err
 	})
+	return token
+}
+
+// signClaim does what the player does before it sends a claim.
+func (g *giveaway) signClaim(s signer) signedClaim {
+	g.t.Helper()
+	c := signedClaim{wallet: s.address, token: g.signIn(s)}
 	wait.Eventually(g.t, "the edge offers a claim", func(ctx context.Context) error {
 		type offered struct {
 			Contract string
@@ -186,7 +194,7 @@ func (g *giveaway) awaitPass(c signedClaim, id string) {
 func TestUndeployedWalletsAndSignaturesEndingInZeroOrOneAreSponsored(t *testing.T) {
 	t.Parallel()
 	hardfork.Each(t, func(t *testing.T, amsterdam bool) {
-		g := newGiveaway(t, setup{amsterdam: amsterdam})
+		g := newGiveaway(t, setup{amsterdam: amsterdam, roundTrip: harness.ProviderDelay})
 		for _, wallet := range []signer{g.keyWallet(0), g.undeployedWallet()} {
 			c := g.signClaim(wallet)
 			g.awaitPass(c, g.send(c))

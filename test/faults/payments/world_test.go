@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/ecdsa"
 	"encoding/hex"
+	"flag"
 	"fmt"
 	"math/big"
 	"os"
@@ -36,6 +37,8 @@ const (
 	apiKey = "k3y0fThePr0vider"
 )
 
+var usualRoundTrip = flag.Duration("round-trip", harness.ProviderDelay, "to the providers, unless a test chooses its own")
+
 // account is a wallet with its key.
 type account struct {
 	key     *ecdsa.PrivateKey
@@ -66,6 +69,7 @@ type setup struct {
 	maxPending int
 	budget     model.CallBudget // of each provider
 	blockTime  time.Duration    // 0 for the usual one
+	roundTrip  time.Duration    // to each provider; 0 for the usual one
 	// oneProvider leaves the second out. The first is also used by WebSocket.
 	oneProvider bool
 }
@@ -84,7 +88,7 @@ func startWorld(t testing.TB, s setup) *world {
 	w.startChain(s)
 	chain := conf.Chain{ID: harness.ChainID, BlockTime: s.blockTime, Budgets: []model.CallBudget{s.budget}}
 	for i := range w.providers {
-		w.providers[i] = rpctest.New(t, w.chain.URL())
+		w.providers[i] = rpctest.NewDistant(t, w.chain.URL(), cmp.Or(s.roundTrip, *usualRoundTrip))
 		chain.RPC = append(chain.RPC, w.providers[i].URL()+"/v2/"+apiKey)
 	}
 	if s.oneProvider {
