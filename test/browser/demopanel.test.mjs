@@ -6,6 +6,7 @@ import { assertAccessible, assertNoSidewaysScrolling } from './accessible.mjs';
 import { openBrowser } from './chromium.mjs';
 import { program, runningDemo } from './demo.mjs';
 import { snapshot } from './screenshots.mjs';
+import { eventually } from './shop.mjs';
 import { loop, WatchPage } from './watchpage.mjs';
 
 const demo = runningDemo();
@@ -54,6 +55,7 @@ test("the panel names the demo's pass, copies addresses, and sends the pass with
 test("the panel follows a creator's own pass", async () => {
   const name = '<b>Yard</b> Crew';
   const contract = streamgate(['passes', 'create', name]).match(/0x[0-9a-fA-F]{40}/)[0];
+  await eventually('the pass is deployed', async () => /\bdone\b/.test(streamgate(['passes', 'list'])));
   setGate(JSON.stringify({ erc721: { chain: demo.chain_id, contract } }));
   const watch = await visit(video, name, { colorScheme: 'dark' });
   assert.match(await watch.text('#demo'), /Neither wallet holds this pass/);
