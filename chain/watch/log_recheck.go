@@ -39,6 +39,9 @@ func (w *Watcher) startLogRecheck(ctx context.Context, n Node) {
 	if w.logRecheck != nil || now.Sub(w.logRecheckAt) < logRecheckPolls*w.chain.Poll {
 		return
 	}
+
+	w.mu.Lock() // Watch adds changes to the blocks
+	defer w.mu.Unlock()
 	incomplete := func(b block) bool { return !b.complete && now.Sub(b.fetchedAt) >= logRecheckAge*w.chain.Poll }
 	first := slices.IndexFunc(w.canonical.blocks, incomplete)
 	// Only contracts whose events the whole window has: others are still being added.
