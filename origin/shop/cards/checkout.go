@@ -95,6 +95,10 @@ func (s *Service) Checkout(ctx context.Context, n NewCheckout) (Checkout, error)
 	if err != nil || s.checkMode(a.Live, c.Chain) != nil {
 		return Checkout{}, errPaused // Figures says why
 	}
+	// Sales pause after each start until the provider has answered. Retries meanwhile must not use up a network's attempts.
+	if _, err := s.forSale(sale.Contract); err != nil && !isSoldOut(err) {
+		return Checkout{}, errPaused
+	}
 
 	t := signedOrder{Order: newID("card-"), Sale: sale.ID, Contract: sale.Contract, Price: sale.Price, Every: sale.Every,
 		Lasts: sale.Lasts, NoResale: sale.NoResale, To: n.To}
