@@ -127,10 +127,15 @@ func (w *Watcher) moveTip(ctx context.Context, n Node, undo int, fresh []rpc.Hea
 			span.RecordError(err)
 			return err
 		}
+
+		w.mu.Lock() // Watch adds changes to the blocks
 		kept := len(w.canonical.blocks) - undo
 		window := append(w.canonical.headers()[:kept], fresh...)
+		changed := append(w.canonical.newest(undo), add...)
+		w.mu.Unlock()
+
 		w.reader.setWindow(window)
-		w.prefetchCalls(window, append(w.canonical.newest(undo), add...))
+		w.prefetchCalls(window, changed)
 		switch err := w.commitBlocks(span, undo, add, version, at); {
 		case errors.Is(err, errFilterChanged):
 			continue // a contract was added: fetch its events too
