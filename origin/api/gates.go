@@ -77,7 +77,7 @@ func (s *Server) readGate(ctx context.Context, raw json.RawMessage) (json.RawMes
 	if err != nil {
 		return nil, nil, err
 	}
-	faults, err := s.Cluster.CheckGate(ctx, gate)
+	faults, err := s.shop.CheckOnceDeployed(ctx, gate, s.Cluster.CheckGate)
 	if err != nil {
 		return gate, []rest.Warning{{Detail: "the contracts were not checked because no watcher could read them (" + fault.Public(err) +
 			"): test the gate with a wallet that should pass: POST /v1/gates:explain"}}, nil

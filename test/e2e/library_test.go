@@ -112,7 +112,6 @@ func TestLibraryHasOnlyWhatAManagedPassOpensNow(t *testing.T) {
 	tier.Slow(t)
 	s := &school{site: newSite(t, harness.Demo(t)), t: t, ids: map[string]string{}}
 	course, monthly := s.Passes(t, "create", "Course"), s.Passes(t, "create", "Monthly", "--lasts", "720h")
-	s.AwaitPasses(t, "(?s)done.*done", "list") // a gate can name only contracts that are deployed
 	holder, member, invited := harness.NewPasskey(), harness.NewPasskey(), harness.NewPasskey()
 	hasCourse, isMember := s.rule("erc721", course), s.rule("erc5643", monthly)
 	isInvited := fmt.Sprintf(`{"allow":[%q,%q,%q]}`, holder.Address, member.Address, invited.Address)
@@ -128,6 +127,7 @@ func TestLibraryHasOnlyWhatAManagedPassOpensNow(t *testing.T) {
 		s.call(http.MethodPatch, "/v1/videos/"+id, map[string]string{"series": series.ID}, nil)
 	}
 	s.call(http.MethodPatch, "/v1/series/"+series.ID, map[string]any{"videos": []string{first, second}}, nil)
+	s.AwaitPasses(t, "(?s)done.*done", "list")
 
 	token, holdersLink := s.claim(course, holder.Address, 0)
 	login := s.LoginAs(t, s.Edges[0], holder)
