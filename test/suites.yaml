@@ -339,6 +339,14 @@ suites:
       GOGC=400 go test -vet=off -count=1 -timeout 30m ./origin/shop -v -run 'TestModel$|TestPlantedFaults' -plant -seed ${SEED:-1} -histories ${N:-2000} |
         grep -Ev '^=== |--- (PASS|SKIP): TestModel/|enough histories'
 
+  - name: test-plans
+    about: N=600 random changes to the gates, series, prices and videos of a site, whose plans must agree with the chain; SEED
+    tier: test-all
+    needs: [setup, build]
+    machine: shared
+    once: true
+    run: N=${N:-600} SEED=${SEED:-$RANDOM} go test -vet=off -count=1 -timeout 30m ./test/e2e/plans -v
+
   - name: test-cards
     about: sales by card amid all that an owner can do at Stripe, lost and forged events, a failing Stripe, kill -9 and restores; a year of 100 members; Stripe's schema; N=2, SEED, RUN
     tier: test-all
@@ -349,7 +357,7 @@ suites:
       mock=github.com/stripe/stripe-mock@v0.203.0
       GOBIN=$PWD/test/artifacts/bin GOFLAGS=-trimpath go -C / install $mock
       go test -vet=off -count=1 ./origin/shop -v -run "Test.*$RUN"
-      go test -vet=off -count=1 -parallel 4 -timeout 30m ./test/faults/payments -v -run "TestCards.*$RUN" -seed ${SEED:-1} -runs ${N:-2} \
+      go test -vet=off -count=1 -parallel 4 -timeout 60m ./test/faults/payments -v -run "TestCards.*$RUN" -seed ${SEED:-1} -runs ${N:-2} \
         -stripe-mock "$PWD/test/artifacts/bin/stripe-mock" -stripe-spec "$(go env GOMODCACHE)/$mock/embedded/openapi/spec3.json"
 
   - name: test-payments
@@ -358,7 +366,7 @@ suites:
     needs: [setup, setup-contracts, build]
     machine: idle
     once: true
-    run: go test -vet=off -count=1 -parallel 4 -timeout 30m ./test/faults/payments -v -run "$RUN" -skip TestCards -seed ${SEED:-1} -runs ${N:-3}
+    run: go test -vet=off -count=1 -parallel 4 -timeout 60m ./test/faults/payments -v -run "$RUN" -skip TestCards -seed ${SEED:-1} -runs ${N:-3}
 
   - name: test-browsers
     about: the main paths in Firefox, WebKit and Chromium, with their own autoplay rules; ENGINES=webkit

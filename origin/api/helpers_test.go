@@ -231,7 +231,7 @@ func readGate(raw json.RawMessage) (json.RawMessage, error) {
 }
 
 func checkGate(raw json.RawMessage) error {
-	if text := string(bytes.TrimSpace(raw)); text != `{"public":true}` && text != onlyAda {
+	if text := string(bytes.TrimSpace(raw)); text != `{"public":true}` && text != courseGate {
 		return fault.At("test", fault.Invalid, "/any/0", "not a gate")
 	}
 	return nil

@@ -11,8 +11,8 @@ import (
 )
 
 const (
-	crewGate = `{"erc5643":{"chain":1,"contract":"` + crew + `"}}`
-	onlyAda  = `{"allow":["` + ada + `"]}`
+	crewGate   = `{"erc5643":{"chain":1,"contract":"` + crew + `"}}`
+	courseGate = `{"erc721":{"chain":1,"contract":"` + cloned + `"}}`
 )
 
 func parseGate(raw json.RawMessage) (model.Gate, error) {
@@ -79,7 +79,7 @@ func TestANewGateEndsThePlansOfTheOldPassAndSaysSo(t *testing.T) {
 	fromKnots := `{"sale":"` + sale + `","video":"knots"}`
 	w.wantProblem(200, `"video_count":2,"sufficient":true`, "POST", "/v1/checkouts:readSale", fromKnots)
 
-	w.wantProblem(200, "for 9 EUR, because it would not let them watch", "PUT", "/v1/videos/knots/gate", onlyAda)
+	w.wantProblem(200, "for 9 EUR, because it would not let them watch", "PUT", "/v1/videos/knots/gate", courseGate)
 	w.want(404, nil, "GET", "/v1/videos/knots/offer", "")
 	w.wantProblem(200, `"insufficient":true`, "POST", "/v1/checkouts:readSale", fromKnots)
 	w.wantProblem(200, "would not let them watch", "GET", w.offerWithForeignSale("sails"), "")

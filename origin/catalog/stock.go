@@ -189,7 +189,7 @@ func (c *Catalog) StockOf(price model.OfferPlan) (Stock, error) {
 // noteLoss records in the transaction of a write that the passes of a video may have lost it. A deleted video is zero.
 func (c *Catalog) noteLoss(t *kv.Txn, old, now model.Video) error {
 	was, seller := indexedOf(old), c.seller.Load()
-	if seller == nil || was.stage() != available || was.sellsAs(indexedOf(now)) {
+	if seller == nil || was.stage() == withheld || was.sellsAs(indexedOf(now)) {
 		return nil
 	}
 

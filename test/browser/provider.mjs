@@ -1,5 +1,7 @@
 // Controls the provider through which a demo's nodes reach the chain. Wallets and `demo.rpc` reach it directly.
-import { createClient, http } from 'viem';
+import { createRequire } from 'node:module';
+
+const { createClient, http } = createRequire(new URL('../../web/package.json', import.meta.url))('viem');
 
 const call = (demo, method, value) => createClient({ transport: http(demo.rpc) }).request({ method, params: [value] });
 

@@ -16,6 +16,7 @@ const variables = {
   'buying.test.mjs': { STREAMGATE_DEVCHAIN_BLOCK_TIME: '2s' },
   'newcomer.test.mjs': { STREAMGATE_DEVCHAIN_BLOCK_TIME: '1s' },
   'outage.test.mjs': { STREAMGATE_EDGE_ORIGIN_GRACE: '2s' },
+  'plans.test.mjs': { STREAMGATE_DEVCHAIN_PROVIDER_DELAY: '300ms' },
   'renewal.test.mjs': { STREAMGATE_EDGE_SESSION_TTL: '4s' },
   'stablecoin.test.mjs': { STREAMGATE_DEVCHAIN_BLOCK_TIME: '2s' },
   'ticketed.test.mjs': { STREAMGATE_ORIGIN_AV1: 'true' },

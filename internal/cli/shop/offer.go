@@ -182,7 +182,7 @@ func (o *offerCommand) store(c *client.Client, name, path string, next offerBody
 	}
 	if offered, err := readOffer(ctx, c, path); err == nil && len(offered.Inherited)+len(offered.Plans) > 0 {
 		next = offered
-	} else if answer.URL != "" { // a pass still has its price by card
+	} else if next.URL == "" { // a pass still has its price by card
 		next.URL, next.Words = answer.URL, answer.Words
 	}
 	return o.print(name, next)

@@ -1,0 +1,1 @@
+export{t as PassList}from"./list-Ca5G4u-w.js";

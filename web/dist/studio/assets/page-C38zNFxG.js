@@ -1,1 +1,0 @@
-export{t as CustomerPage}from"./page-DMf-9bj3.js";

@@ -1,1 +1,0 @@
-import{C as e}from"./frame-C49ttIz-.js";var t=t=>Date.parse(t)-Date.now()>e/2*1e3;export{t};
