@@ -23,10 +23,6 @@ func (f *fakes) Describe(_ context.Context, gate json.RawMessage, w model.Wallet
 		return out, fault.New("test", fault.Invalid, "asked about %v at %v", w, at)
 	}
 	out.Rules = []model.Requirement{{Rule: "erc721", Name: "Workshop Pass", Held: "0", Needed: "1"}}
-	if len(sales) > model.MaxOfferSales {
-		return out, fault.New("test", fault.TooLarge, "%d sales", len(sales))
-	}
-
 	for _, s := range sales {
 		if s == unreadableSale {
 			continue

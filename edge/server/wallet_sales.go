@@ -20,7 +20,7 @@ import (
 
 const (
 	// detailsTimeout bounds how long an answer waits for what a wallet has and can buy. The first read of a sale for a
-	// token takes several calls in a row, to a provider that may be 300 ms away.
+	// token takes two to five calls in a row, to a provider that may be 300 ms away.
 	detailsTimeout = 3 * time.Second
 	// quickTimeout is for pages, which show what is known by then, and ask again for the rest.
 	quickTimeout = 600 * time.Millisecond
@@ -51,26 +51,8 @@ func (s *Server) readForWallet(ctx context.Context, q walletQuestion) (out model
 	}
 
 	refs := s.salesToRead(q)
-	batches := slices.Collect(slices.Chunk(refs, model.MaxOfferSales))
-	if len(batches) == 0 && q.rules != nil {
-		batches = append(batches, nil)
-	}
+	out, _ = s.Refusals.Describe(ctx, q.rules, q.wallet, q.blocks, refs) // a failure leaves a gap
 
-	answers := make([]model.RefusalDetails, max(1, len(batches)))
-	var reads sync.WaitGroup
-	for i, batch := range batches {
-		rules := q.rules
-		if i > 0 {
-			rules = nil
-		}
-		reads.Go(func() { answers[i], _ = s.Refusals.Describe(ctx, rules, q.wallet, q.blocks, batch) }) // a failure leaves a gap
-	}
-	reads.Wait()
-
-	out.Rules, out.Omitted = answers[0].Rules, answers[0].Omitted
-	for _, answer := range answers {
-		out.Sales = append(out.Sales, answer.Sales...)
-	}
 	lacksRules := q.rules != nil && len(out.Rules) == 0 && len(q.gate.Chains()) > 0
 	isMissing := func(ref model.SaleRef) bool {
 		_, knowledge := s.GateInfo.Sale(ref)

@@ -13,7 +13,7 @@ type Offer struct {
 	Plans []OfferPlan `json:"plans,omitempty"` // never stored
 }
 
-// MaxOfferSales limits Offer.Sales, and the sales that a watcher reads for one request.
+// MaxOfferSales limits Offer.Sales.
 const MaxOfferSales = 4
 
 // IsZero reports whether nothing is offered.

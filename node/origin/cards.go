@@ -57,6 +57,9 @@ func (r *role) buildCards(outbox *mail.Outbox) (err error) {
 
 	cards.RegisterMetrics(r.Metrics, r.cards)
 	r.parts.AddService("sales by card", r.cards.Run)
+	r.parts.AddService("checkouts of passes without videos", func(ctx context.Context) error {
+		return r.cards.CloseWithdrawn(ctx, r.catalog.IsGone)
+	})
 	return nil
 }
 

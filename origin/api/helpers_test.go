@@ -11,6 +11,7 @@ import (
 	"net/http"
 	"net/netip"
 	"os"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -231,7 +232,7 @@ func readGate(raw json.RawMessage) (json.RawMessage, error) {
 }
 
 func checkGate(raw json.RawMessage) error {
-	if text := string(bytes.TrimSpace(raw)); text != `{"public":true}` && text != courseGate {
+	if !slices.Contains([]string{`{"public":true}`, courseGate, laxCrewGate}, string(bytes.TrimSpace(raw))) {
 		return fault.At("test", fault.Invalid, "/any/0", "not a gate")
 	}
 	return nil

@@ -11,8 +11,9 @@ import (
 )
 
 const (
-	crewGate   = `{"erc5643":{"chain":1,"contract":"` + crew + `"}}`
-	courseGate = `{"erc721":{"chain":1,"contract":"` + cloned + `"}}`
+	laxCrewGate = `{"erc721":{"chain":1,"contract":"` + crew + `"}}`
+	crewGate    = `{"erc5643":{"chain":1,"contract":"` + crew + `"}}`
+	courseGate  = `{"erc721":{"chain":1,"contract":"` + cloned + `"}}`
 )
 
 func parseGate(raw json.RawMessage) (model.Gate, error) {
@@ -83,6 +84,14 @@ func TestANewGateEndsThePlansOfTheOldPassAndSaysSo(t *testing.T) {
 	w.want(404, nil, "GET", "/v1/videos/knots/offer", "")
 	w.wantProblem(200, `"insufficient":true`, "POST", "/v1/checkouts:readSale", fromKnots)
 	w.wantProblem(200, "would not let them watch", "GET", w.offerWithForeignSale("sails"), "")
+}
+
+func TestAGateThatAdmitsFormerMembersGetsAWarning(t *testing.T) {
+	w := open(t, cluster{})
+	w.connect(liveKey)
+	w.lesson("knots")
+	w.price(`{"price":"9 EUR","every":"month"}`)
+	w.wantProblem(200, "can watch after they stop paying", "PUT", "/v1/videos/knots/gate", laxCrewGate)
 }
 
 func (w *origin) offerWithForeignSale(video string) (path string) {

@@ -148,7 +148,7 @@ func (l *planList) addStored(o model.Offer, pass model.TokenRef) {
 func (l *planList) addLinkedPrice(pass model.TokenRef, sale, words string) {
 	prices := l.prices(pass)
 	if l.gate.Public { // a trailer can outlive its course
-		prices = slices.DeleteFunc(prices, func(p model.OfferPlan) bool { return l.catalog.isKnownGone(p) })
+		prices = slices.DeleteFunc(prices, l.catalog.IsGone)
 	}
 
 	linked := slices.IndexFunc(prices, func(p model.OfferPlan) bool { return p.Sale == sale })

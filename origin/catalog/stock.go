@@ -154,7 +154,8 @@ func (c *Catalog) videoCount(goods plans.Goods) int {
 	return c.useOf(goods).opens
 }
 
-func (c *Catalog) isKnownGone(price model.OfferPlan) bool {
+// IsGone reports whether the stock of a price is known to be Gone. It does not wait for the index.
+func (c *Catalog) IsGone(price model.OfferPlan) bool {
 	if c.isLoading() {
 		return false
 	}

@@ -1,12 +1,14 @@
 package shop_test
 
 import (
+	"context"
 	"testing"
 	"time"
 
 	"golang.org/x/sync/errgroup"
 
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/node/demo/fakestripe"
 	"github.com/streamgate/streamgate/origin/shop/cards"
 	"github.com/streamgate/streamgate/origin/shop/passes"
@@ -123,5 +125,24 @@ func TestCheckoutThatFailsHoldsNothing(t *testing.T) {
 
 		w.stripeIsDown.Store(false)
 		w.bought(sale)
+	})
+}
+
+func TestOpenCheckoutsCloseWithTheLastVideo(t *testing.T) {
+	simulate(t, setup{losesWebhooks: true}, func(w *world) {
+		gone, kept := w.sell(""), w.sell("month")
+		late, other := w.checkout(gone), w.checkout(kept)
+		justPaid := w.checkout(gone)
+		w.must(w.stripe.Pay(justPaid.URL, fakestripe.Buyer{}))
+
+		ctx, cancel := context.WithTimeout(w.t.Context(), time.Minute)
+		defer cancel()
+		w.must(w.cards.CloseWithdrawn(ctx, func(price model.OfferPlan) bool { return price.Sale == gone }))
+
+		if w.stripe.Pay(late.URL, fakestripe.Buyer{}) == nil {
+			w.t.Error("the checkout can still be paid")
+		}
+		w.want(justPaid, cards.Fulfilled, 1)
+		w.must(w.stripe.Pay(other.URL, fakestripe.Buyer{}))
 	})
 }

@@ -206,6 +206,9 @@ step('pages that were open before a new gate sell the old pass to nobody', async
   await buyer.reads('Buy one');
   await inspect(buyer.page, 'plans-refusal');
 
+  const [{ id: sale }] = (await shop.api('GET', `/v1/passes/${passes.course}/card_sales`)).card_sales;
+  const { secret } = await shop.api('POST', '/v1/checkouts', { sale, wallet: buyer.client.account.address });
+
   const { warnings } = await shop.api('PATCH', `/v1/series/${series}`, { gate: rule('erc5643', passes.club) });
   assert.equal(warnings.length, 4);
   await eventually(
@@ -218,7 +221,13 @@ step('pages that were open before a new gate sell the old pass to nobody', async
 
   await phone.press('Continue with a new passkey');
   await phone.reads('This pass alone does not open the video');
-  await assertPlans(phone.page, ['Join for 9 EUR a month', 'Join for 90 EUR a year']);
+  await assertPlans(phone.page, byCard.slice(1, 3));
   await phone.page.goto((await shop.api('GET', `/v1/passes/${passes.course}/offer`)).url);
   await phone.reads('This sale has ended');
+  const isClosed = () =>
+    shop.api('POST', '/v1/checkouts:read', { secret }).then(
+      () => false,
+      (e) => /no such/.test(e.message),
+    );
+  await eventually('the open checkout is closed', isClosed);
 });

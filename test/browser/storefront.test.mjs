@@ -253,7 +253,7 @@ step('a stranger watches the trailer on the series’ page, and buys the course'
   await episodes.locator('[aria-current=page]', { hasText: '2 Lofting' }).waitFor();
   await review('watch');
 
-  for (const [url, offers] of [[seriesLink, '**/v1/offers?series=*'], [home, '**/v1/offers']]) {
+  for (const [url, offers] of [[seriesLink, '**/v1/offers?series=*'], [home, '**/v1/offers?details=quick']]) {
     await Promise.all([stranger.page.waitForResponse(offers), stranger.page.goto(url)]);
     await stranger.page.locator('#go-on .main').waitFor();
     assert.equal(await stranger.page.getByText('Buy for').count(), 0, `${url} sells nothing to its holder`);

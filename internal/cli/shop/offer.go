@@ -208,8 +208,11 @@ func (o *offerCommand) print(name string, offer offerBody) error {
 		fmt.Fprintf(tw, "  inherited\t%s, from its series or pass\n", kit.Printable(strings.Join(offer.Inherited, " and ")))
 	}
 	for _, p := range offer.Plans {
+		if p.Every != "" {
+			p.Price += " a " + p.Every
+		}
 		if p.Kind == model.CardPlan {
-			fmt.Fprintf(tw, "  by card\t%s: %s\n", kit.Printable(p.PassName), kit.Printable(strings.TrimSuffix(p.Price+" a "+p.Every, " a ")))
+			fmt.Fprintf(tw, "  by card\t%s: %s\n", kit.Printable(p.PassName), kit.Printable(p.Price))
 		}
 	}
 	return tw.Flush()

@@ -59,11 +59,29 @@ func (s *Handlers) unhelpful(refs []model.SaleRef, seen map[model.SaleRef]model.
 	return out
 }
 
-// GateWarnings tells a creator which plans a video loses with a new gate. It reads the chain only for the sales of
-// collections that were not made here.
+// GateWarnings tells a creator what a new gate means for the sales of a video.
 func (s *Handlers) GateWarnings(ctx context.Context, before model.Video, gate json.RawMessage) []rest.Warning {
+	if len(gate) == 0 || bytes.Equal(before.Gate, gate) {
+		return nil
+	}
+	return append(s.lostPlans(ctx, before, gate), s.unpaidMembers(gate)...)
+}
+
+// unpaidMembers warns if a gate admits members who have stopped paying.
+func (s *Handlers) unpaidMembers(gate json.RawMessage) (out []rest.Warning) {
+	rule := s.Offers.Parsed(gate).Rule
+	for _, pass := range rule.Contracts() {
+		if s.isOwn(pass) && s.Cards.HasMemberships(pass.Contract) && rule.IsMetBy(pass, true) {
+			out = append(out, rest.Warning{Detail: "members of " + evm.Checksum(pass.Contract) + " can watch after they stop paying: use the rule erc5643"})
+		}
+	}
+	return out
+}
+
+// lostPlans reads the chain only for the sales of collections that were not made here.
+func (s *Handlers) lostPlans(ctx context.Context, before model.Video, gate json.RawMessage) []rest.Warning {
 	was := s.Offers.OfferOf(before)
-	if was == nil || len(gate) == 0 || bytes.Equal(before.Gate, gate) {
+	if was == nil {
 		return nil
 	}
 

@@ -14,12 +14,16 @@ export function caveatOf(sale: Sale, price: Price): string {
   return price.insufficient ? t('This pass alone does not open the video that you came from.') : '';
 }
 
-export function otherPlansOf({ plans = [], prices, watch_url: watch, more_plans: hasMore }: Sale): HTMLElement[] {
+export function otherPlansOf(sale: Sale): HTMLElement[] {
+  const { plans = [], prices, watch_url: watch, more_plans: hasMore } = sale;
+  const passes = [...plans, { pass: sale.contract.toLowerCase() }]; // the heading names this one
   const link = (label: string, href: string | undefined): Choice[] =>
     href ? [{ label, action: 'other-plan', href, run: () => undefined }] : [];
   const isElsewhere = (plan: Plan): boolean => !prices.some((p) => p.sale === plan.sale);
 
-  const ways = plans.filter(isElsewhere).flatMap((plan) => link(planWords(plan, plans), planURL(plan, video) || watch));
+  const ways = plans
+    .filter(isElsewhere)
+    .flatMap((plan) => link(planWords(plan, passes), planURL(plan, video) || watch));
   if (hasMore) ways.push(...link(t('See all plans'), watch));
   return ways.length > 0 ? [make('h2', {}, t('Other plans')), secondary(ways)] : [];
 }

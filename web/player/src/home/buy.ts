@@ -37,6 +37,13 @@ export async function buy(shop: Shop, sale: SaleOffer, say: (text: string) => vo
     const wallet = await shop.wallet();
     if (!wallet?.request)
       throw new Error(t('This needs the wallet that you signed in with. Open the page in a browser that has it.'));
+
+    // The page may be old: the pass has lost its videos, or was bought in another tab.
+    await refresh();
+    if (shop.hasArrived()) return true;
+    if (sales?.every((s) => s.contract !== sale.contract))
+      throw new Error(t('This pass cannot be bought right now. Try again later.'));
+
     const page = {
       get video() {
         return sales?.find((s) => s.contract === sale.contract)?.claim?.video ?? sale.claim?.video ?? '';

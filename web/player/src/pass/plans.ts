@@ -38,7 +38,7 @@ function actionOf({ kind, url = '', words, price = '', every }: Plan): string {
 }
 
 /** The label of a plan. Among those of several passes, it says which one it sells, and how much that opens. */
-export function planWords(plan: Plan, all: Plan[]): string {
+export function planWords(plan: Plan, all: Pick<Plan, 'pass'>[]): string {
   if (plan.kind === 'link') return actionOf(plan);
 
   const isAmongOthers = all.some((other) => other.pass && other.pass !== plan.pass);
