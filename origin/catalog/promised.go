@@ -6,23 +6,25 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-// Promised is a gated video that buyers have, or will get without another step by the creator.
+// Promised is a gated video, and how near it is to its buyers.
 type Promised struct {
 	ID        model.VideoID
 	Gate      json.RawMessage // must not be changed
 	Series    model.SeriesID
 	Free      bool
 	Available bool // viewers can watch it, or see its announcement
+	Draft     bool // they will not, without another step by the creator
 }
 
-// Promised leaves out drafts and the videos of test keys. It reads nothing from disk.
+// Promised leaves out the videos of test keys. It reads nothing from disk.
 func (c *Catalog) Promised() (out []Promised) {
 	c.index.mu.RLock()
 	defer c.index.mu.RUnlock()
 
 	for _, e := range c.index.newest {
-		if stage := e.stage(); stage != withheld {
-			out = append(out, Promised{ID: e.ID, Gate: e.Gate, Series: e.Series, Free: e.isFree(), Available: stage == available})
+		if e.isForSale() {
+			out = append(out, Promised{ID: e.ID, Gate: e.Gate, Series: e.Series, Free: e.isFree(),
+				Available: e.stage() == available, Draft: e.stage() == withheld})
 		}
 	}
 	return out

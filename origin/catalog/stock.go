@@ -2,9 +2,7 @@ package catalog
 
 import (
 	"bytes"
-	"cmp"
 	"encoding/json"
-	"slices"
 	"sync"
 	"time"
 
@@ -41,11 +39,15 @@ const (
 	available
 )
 
+func (v indexed) isForSale() bool {
+	return len(v.Gate) > 0 && v.Replaces == nil && v.Creator != TestCreator
+}
+
 func (v indexed) stage() stage {
 	// Viewers watch the beginning of a video while the rest is transcoded, and likewise a show that has just ended.
 	isGrowing := v.Publish && v.State == model.Transcoding
 	switch {
-	case len(v.Gate) == 0 || v.Replaces != nil || v.Creator == TestCreator:
+	case !v.isForSale():
 		return withheld
 	case v.isVisible() || isGrowing:
 		return available
@@ -203,27 +205,4 @@ func (c *Catalog) noteLoss(t *kv.Txn, old, now model.Video) error {
 		}
 	}
 	return nil
-}
-
-// maxComparedGates bounds the work of Alternatives, which anybody can ask for.
-const maxComparedGates = 100
-
-// Alternatives returns the plans of a pass, and those of others that open all of its videos, such as a bundle. The gate
-// is that of one of the videos. Both are zero if it has none.
-func (c *Catalog) Alternatives(pass model.TokenRef) (model.Offer, model.Gate) {
-	gates := c.useOf(plans.Goods{Pass: pass, Expires: true}).gates
-	if len(gates) == 0 {
-		return model.Offer{}, model.Gate{}
-	}
-
-	all := plans.In(*cmp.Or(c.offerOf(Gated{Gate: gates[0]}), &model.Offer{}))
-	isComparable := len(gates) <= maxComparedGates
-	for _, raw := range gates[:min(len(gates), maxComparedGates)] {
-		gate := c.Parsed(raw)
-		all = slices.DeleteFunc(all, func(p model.OfferPlan) bool {
-			isAsGood := isComparable && plans.GoodsOf(p).Opens(gate)
-			return p.PassRef() != pass && !isAsGood
-		})
-	}
-	return plans.Offer(all), c.Parsed(gates[0])
 }

@@ -339,6 +339,7 @@ step('an owner stops her renewal, and she keeps the year', async () => {
 });
 
 step('a buyer who pays in two browsers is told, and the owner refunds one', async () => {
+  await shop.gate(course); // it has had no video since the membership took its place
   const both = [await newPhone(), await newPhone()];
   for (const phone of both) {
     await phone.page.goto((await shop.api('GET', `/v1/passes/${course}/offer`)).url);

@@ -63,6 +63,11 @@ async function buyFromHome(label) {
   return phone;
 }
 
+async function askToBuy(customer, pass) {
+  await customer.page.goto((await shop.api('GET', `/v1/passes/${pass}/offer`)).url);
+  await customer.press('Use the passkey that I have');
+}
+
 before(async () => {
   await shop.api('PUT', '/v1/cards', { key: 'rk_test_demo' });
   const created = [shop.createPass('Course'), shop.createPass('Club', 30 * day), shop.createPass('Bundle')];
@@ -113,6 +118,11 @@ step('the home, series, watch and buy pages and an embed show the same plans', a
   await snapshot(page, 'plans-cover.png');
   await page.getByRole('button').first().click();
   await assertPlans(page, byCard);
+  const tall = page.viewportSize();
+  await page.setViewportSize({ width: 560, height: 315 });
+  const second = await plansOn(page).nth(1).boundingBox();
+  assert.ok(second.y + second.height <= 315, 'plans are in sight in a small frame');
+  await page.setViewportSize(tall);
 
   await follow(phone, page, byCard[0]);
   await assertPlans(page, byCard.slice(1));
@@ -125,6 +135,9 @@ step('the course and the bundle are bought from the home page', async () => {
   const { videos } = await shop.api('GET', `/v1/passes/${passes.bundle}`);
   await phone.page.goto(`${home}/watch/${videos.find((v) => !lessons.includes(v.id)).id}`);
   await phone.watch.awaitState('active');
+
+  await askToBuy(phone, passes.course);
+  await phone.reads('You already have Bundle');
 });
 
 step('while prices cannot be read, pages say so, and show them later without a reload', async () => {
@@ -192,6 +205,21 @@ step('the membership is bought from the home page, and offers itself once it has
   await pay(member, 'Join again');
   await member.press('Watch “');
   await member.watch.awaitState('active');
+
+  await askToBuy(member, passes.bundle);
+  await member.reads('You also pay for Club');
+  await inspect(page, 'plans-overlap');
+  await member.press('Use the passkey that I have');
+  await member.reads('This is a stand-in for Stripe');
+});
+
+step('a rule that wants an expiry counts the buyers of permanent passes, by card, ETH and USDC', async () => {
+  const gate = { any: Object.values(passes).map((pass) => rule('erc5643', pass)) };
+  const loss = await eventually('all holders are read', async () => {
+    const answer = await shop.api('POST', '/v1/videos:countLoss', { action: 'set_gate', series, gate });
+    return answer.exact && answer;
+  });
+  assert.deepEqual([loss.customers, loss.emptied_passes.map((p) => p.name)], [4, ['Course']]);
 });
 
 step('pages that were open before a new gate sell the old pass to nobody', async () => {
@@ -223,11 +251,20 @@ step('pages that were open before a new gate sell the old pass to nobody', async
   await phone.reads('This pass alone does not open the video');
   await assertPlans(phone.page, byCard.slice(1, 3));
   await phone.page.goto((await shop.api('GET', `/v1/passes/${passes.course}/offer`)).url);
-  await phone.reads('This sale has ended');
+  await phone.reads('not on sale while it has no videos');
   const isClosed = () =>
     shop.api('POST', '/v1/checkouts:read', { secret }).then(
       () => false,
       (e) => /no such/.test(e.message),
     );
   await eventually('the open checkout is closed', isClosed);
+});
+
+step('deleting lessons that are already unpublished still asks about renewals', async () => {
+  for (const id of lessons) await shop.api('POST', `/v1/videos/${id}:unpublish`);
+  const loss = await shop.api('POST', '/v1/videos:countLoss', { action: 'delete', videos: lessons });
+  assert.deepEqual(
+    loss.emptied_passes.map((p) => [p.name, p.renewing]),
+    [['Club', 1]],
+  );
 });

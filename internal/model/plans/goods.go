@@ -13,9 +13,9 @@ type Goods struct {
 	Expires bool
 }
 
-// GoodsOf returns what a plan sells. A link may lead to either kind of token, and gets the benefit of the doubt.
+// GoodsOf returns what a plan sells. Nobody knows whether another shop's tokens expire, so they count as permanent.
 func GoodsOf(p model.OfferPlan) Goods {
-	return Goods{Pass: p.PassRef(), Expires: p.Every != "" || p.Lasts > 0 || p.Kind == model.LinkPlan}
+	return Goods{Pass: p.PassRef(), Expires: p.Every != "" || p.Lasts > 0}
 }
 
 // SoldBy returns what a sale on the chain mints.
@@ -25,6 +25,11 @@ func SoldBy(s model.Sale) Goods {
 
 // Opens reports whether the token is enough for a gate, whatever its id.
 func (t Goods) Opens(g model.Gate) bool { return g.Public || g.Rule.IsMetBy(t.Pass, !t.Expires) }
+
+// OpensAll reports whether the token is enough for each of some gates.
+func (t Goods) OpensAll(gates []model.Gate) bool {
+	return !slices.ContainsFunc(gates, func(g model.Gate) bool { return !t.Opens(g) })
+}
 
 // Helps reports whether the token counts for a gate, perhaps only with others, or only with the right id. A public
 // video may advertise anything.

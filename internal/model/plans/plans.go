@@ -47,7 +47,7 @@ func same(a, b model.OfferPlan) bool {
 func sufficientFirst(all []model.OfferPlan) []model.OfferPlan {
 	var first, last []model.OfferPlan
 	for _, p := range all {
-		if p.Sufficient || p.Pass.IsZero() {
+		if p.Sufficient || p.Pass.IsZero() || p.Kind == model.LinkPlan {
 			first = append(first, p)
 		} else {
 			last = append(last, p)

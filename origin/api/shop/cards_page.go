@@ -34,7 +34,8 @@ type shopBody struct {
 	// WatchURL is the page of the request's video, on which sales on the chain are bought.
 	WatchURL string `json:"watch_url,omitempty"`
 	// MorePlans is true if that page may have sales of collections that were not made here.
-	MorePlans bool `json:"more_plans,omitempty"`
+	MorePlans bool      `json:"more_plans,omitempty"`
+	Overlaps  []overlap `json:"overlaps,omitempty"`
 }
 
 type shopPrice struct {
@@ -47,9 +48,11 @@ type shopPrice struct {
 type saleRequest struct {
 	Sale  string        `json:"sale"`
 	Video model.VideoID `json:"video"`
+	recipientBody
 }
 
-// readCardSale answers POST /v1/checkouts:readSale {sale, video}, so that nobody makes a passkey or pays in vain.
+// readCardSale answers POST /v1/checkouts:readSale {sale, video}, which may have a recipient as for a claim. So nobody
+// makes a passkey or pays in vain.
 func (s *Handlers) readCardSale(w http.ResponseWriter, r *http.Request, in saleRequest) error {
 	shop, err := s.Cards.Shop(in.Sale)
 	if err != nil {
@@ -73,6 +76,10 @@ func (s *Handlers) readCardSale(w http.ResponseWriter, r *http.Request, in saleR
 			isInsufficient := in.Video != "" && !plans.GoodsOf(prices[i]).Opens(gate)
 			out.Prices = append(out.Prices, shopPrice{Sale: sale.ID, Terms: sale.Terms, Insufficient: isInsufficient})
 		}
+	}
+
+	if to, err := s.recipientOf(in.recipientBody); err == nil { // the checkout explains a bad one
+		out.Overlaps = s.overlapsOf(pass, to.Wallet, shop.Now)
 	}
 
 	s.addPlans(&out, pass, from)

@@ -57,6 +57,7 @@ type Offers interface {
 	// OfferOf returns a video's offer with what it inherits, nil for none.
 	OfferOf(v model.Video) *model.Offer
 	Alternatives(pass model.TokenRef) (model.Offer, model.Gate)
+	GatesOf(pass model.TokenRef) (gates []model.Gate, areAll bool)
 	ManagedSale(ref model.SaleRef) (model.Sale, bool)
 	StockOf(price model.OfferPlan) (catalog.Stock, error)
 	PricesChanged() error

@@ -47,6 +47,8 @@ type Holding struct {
 	Passkey bool          `json:"passkey,omitempty"`
 	Since   time.Time     `json:"since,omitzero"`
 	EndsAt  time.Time     `json:"ends_at,omitzero"`
+	// Permanent is true if it is known not to expire.
+	Permanent bool `json:"-"`
 
 	order  *passes.Promise // nil unless it was ordered
 	former []model.Wallet

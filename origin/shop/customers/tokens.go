@@ -112,7 +112,9 @@ func (t tokens) join(pass *Pass, promises []passes.Promise, now time.Time) (all 
 		}
 		// It is also somebody's if the origin could not take it back.
 		if !seen.Owner.IsZero() && (h.State == passes.Ended || h.State == passes.NotArrived) {
-			all = append(all, heldBy(pass, r.Token, seen.PassState, now))
+			next := heldBy(pass, r.Token, seen.PassState, now)
+			next.Permanent = seen.Expires.IsZero()
+			all = append(all, next)
 		}
 	}
 	for id, owner := range t.owners {
@@ -120,13 +122,15 @@ func (t tokens) join(pass *Pass, promises []passes.Promise, now time.Time) (all 
 			continue
 		}
 		state := model.PassState{Owner: owner}
-		if seen, known := t.readings[id]; known {
+		seen, known := t.readings[id]
+		if known {
 			state = seen.PassState
 		}
 		if state.Owner.IsZero() {
 			continue
 		}
 		h := heldBy(pass, id, state, now)
+		h.Permanent = known && state.Expires.IsZero()
 		if t.readings != nil {
 			h.Source = passes.SourceOfToken(id)
 		}
@@ -137,7 +141,7 @@ func (t tokens) join(pass *Pass, promises []passes.Promise, now time.Time) (all 
 
 func holdingOf(pass *Pass, r *passes.Promise) *Holding {
 	h := &Holding{Pass: pass, Token: r.Token, State: r.State, Reason: r.Reason, Detail: r.Detail, Source: r.Source, Order: r.Order,
-		Wallet: r.Wallet, Passkey: r.Passkey, Since: r.Since, EndsAt: r.PaidUntil, former: r.Former}
+		Wallet: r.Wallet, Passkey: r.Passkey, Since: r.Since, EndsAt: r.PaidUntil, Permanent: r.Permanent, former: r.Former}
 	if r.Ordered {
 		h.order = r
 	}
@@ -152,6 +156,7 @@ func heldBy(pass *Pass, id string, state model.PassState, now time.Time) *Holdin
 
 func (h *Holding) endAt(end, now time.Time) {
 	h.EndsAt = end
+	h.Permanent = h.Permanent && end.IsZero()
 	if !end.IsZero() && !end.After(now) {
 		h.State = Expired
 	}

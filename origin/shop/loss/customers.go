@@ -31,16 +31,28 @@ func (c *Counter) countLosers(ctx context.Context, old []model.Gate, next model.
 	}
 
 	free := c.freeSales()
+	mayBeMore := slices.ContainsFunc(old, func(g model.Gate) bool { return hasCondition(g.Rule, needsChain) })
 	for _, one := range all.Customers {
 		hasBought := func(g model.Gate) bool { return hasPaidFor(g.Rule, one, free) && admits(g.Rule, one) }
-		if slices.ContainsFunc(old, hasBought) && !admits(next.Rule, one) {
+		switch {
+		case !slices.ContainsFunc(old, hasBought):
+		case !admits(next.Rule, one):
 			n++
+		case needsUnknownExpiry(next.Rule, one):
+			mayBeMore = true
 		}
 	}
 
-	mayBeMore := slices.ContainsFunc(old, func(g model.Gate) bool { return hasCondition(g.Rule, needsChain) })
 	mayBeFewer := n > 0 && hasCondition(next.Rule, needsChain)
 	return n, all.Complete && !mayBeMore && !mayBeFewer
+}
+
+// needsUnknownExpiry reports whether a rule wants the expiry of a pass that was made elsewhere, which the origin does not read.
+func needsUnknownExpiry(r model.Rule, c *customers.Customer) bool {
+	return slices.ContainsFunc(c.Passes, func(h *customers.Holding) bool {
+		wantsExpiry := func(condition model.Rule) bool { return condition.Subscription != nil && counts(condition, h) }
+		return h.Source == "" && h.EndsAt.IsZero() && hasCondition(r, wantsExpiry)
+	})
 }
 
 func hasCondition(r model.Rule, test func(model.Rule) bool) bool {
@@ -115,5 +127,5 @@ func counts(r model.Rule, h *customers.Holding) bool {
 		one.Min = 1
 		return model.Rule{ERC721: &one}.IsMetBy(h.Ref(), false)
 	}
-	return r.Subscription != nil && r.IsMetBy(h.Ref(), h.State == customers.Expired)
+	return r.Subscription != nil && !h.Permanent && r.IsMetBy(h.Ref(), h.State == customers.Expired)
 }

@@ -62,7 +62,7 @@ type Counter struct {
 	Cards      *cards.Service  // nil like Passes
 }
 
-// Of returns the loss of a change. Drafts and unknown videos add nothing to it.
+// Of returns the loss of a change. Nobody loses a draft or an unknown video.
 func (c *Counter) Of(ctx context.Context, change Change) (out Loss, err error) {
 	const op = "origin/shop/loss.Of"
 	var next model.Gate // admits nobody
@@ -74,8 +74,8 @@ func (c *Counter) Of(ctx context.Context, change Change) (out Loss, err error) {
 
 	videos := c.Videos()
 	if change.Action != Postpone {
-		changed, kept := c.splitGates(videos, change)
-		out.Passes = c.emptied(changed, append(kept, next))
+		changed, drafts, kept := c.splitGates(videos, change)
+		out.Passes = c.emptied(changed, drafts, append(kept, next))
 	}
 
 	bought, err := c.boughtGates(ctx, videos, change)
@@ -86,17 +86,21 @@ func (c *Counter) Of(ctx context.Context, change Change) (out Loss, err error) {
 	return out, nil
 }
 
-// splitGates returns the different gates of the videos that a change covers, and those of the others.
-func (c *Counter) splitGates(videos []catalog.Promised, change Change) (changed, kept []model.Gate) {
-	ofChanged, ofKept := map[string]bool{}, map[string]bool{}
+// splitGates returns the different gates of the videos and of the drafts that a change covers, and those of other videos.
+func (c *Counter) splitGates(videos []catalog.Promised, change Change) (changed, drafts, kept []model.Gate) {
+	ofChanged, ofDrafts := map[string]bool{}, map[string]bool{}
+	ofKept := map[string]bool{}
 	for _, v := range videos {
-		if change.Covers(v.ID, v.Series) {
+		switch isCovered := change.Covers(v.ID, v.Series); {
+		case isCovered && v.Draft:
+			ofDrafts[string(v.Gate)] = true
+		case isCovered:
 			ofChanged[string(v.Gate)] = true
-		} else {
+		case !v.Draft:
 			ofKept[string(v.Gate)] = true
 		}
 	}
-	return c.parseAll(ofChanged), c.parseAll(ofKept)
+	return c.parseAll(ofChanged), c.parseAll(ofDrafts), c.parseAll(ofKept)
 }
 
 // boughtGates returns the different gates under which customers now have the videos that a change covers.

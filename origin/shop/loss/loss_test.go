@@ -24,7 +24,7 @@ func rule(kind string, pass model.Address, more ...string) string {
 
 func holding(pass model.Address, source passes.Source, state string, wallet byte) *customers.Holding {
 	return &customers.Holding{Pass: customers.NewPass(model.TokenRef{Chain: 1, Contract: pass}, ""),
-		Token: "1", Source: source, State: state, Wallet: model.Wallet{wallet}}
+		Token: "1", Source: source, State: state, Wallet: model.Wallet{wallet}, Permanent: pass == course}
 }
 
 // school has five customers who have paid for the course, of whom two are in the club.
@@ -78,6 +78,7 @@ func TestOnlyThoseWhoPaidAndReallyLoseAVideoAreCounted(t *testing.T) {
 		"a free episode":                {deletion("taster"), 5},
 		"nothing that was sold":         {deletion("scheduled", "advert", "unknown"), 0},
 		"another pass still opens it":   {newGate(rule("erc5643", club)), 3},
+		"a rule that wants an expiry":   {newGate(rule("erc5643", course)), 5},
 		"a rule that ignores expiry":    {newGate(rule("erc721", club)), 2},
 		"both passes in one wallet":     {newGate(`{"all":[` + both + `]}`), 4},
 		"two passes":                    {newGate(rule("erc721", course, `,"min":2`)), 4},

@@ -5,6 +5,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/internal/model/plans"
 	"github.com/streamgate/streamgate/origin/shop/cards"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
@@ -24,24 +25,39 @@ type Price struct {
 	Every string      `json:"every,omitempty"`
 }
 
-// emptied returns the passes that some gates name before a change, and none after it.
-func (c *Counter) emptied(before, after []model.Gate) (out []EmptiedPass) {
+// emptied returns the passes that help through some gates before a change, and through none after it. The gates of
+// drafts count only for passes with renewing members, because creators unpublish a course first, and delete it later.
+func (c *Counter) emptied(before, drafts, after []model.Gate) (out []EmptiedPass) {
 	if c.Passes == nil {
 		return nil
 	}
 
 	for _, own := range c.Passes.Collections.List() {
-		ref := model.TokenRef{Chain: own.Chain, Contract: own.Contract}
-		namesIt := func(g model.Gate) bool { return slices.Contains(g.Rule.Contracts(), ref) }
-		if !slices.ContainsFunc(before, namesIt) || slices.ContainsFunc(after, namesIt) {
+		helps := c.goodsOf(own).Helps
+		needsIt := func(g model.Gate) bool { return !g.Public && helps(g) }
+		hadVideo := slices.ContainsFunc(before, needsIt)
+		isConcerned := hadVideo || slices.ContainsFunc(drafts, needsIt)
+		if !isConcerned || slices.ContainsFunc(after, needsIt) {
 			continue
 		}
 
-		if p := c.describe(own); len(p.Prices) > 0 || p.ChainSales > 0 || p.Renewing > 0 {
+		p := c.describe(own)
+		if !hadVideo { // its sales stay as they are
+			p.Prices, p.ChainSales = []Price{}, 0
+		}
+		if len(p.Prices) > 0 || p.ChainSales > 0 || p.Renewing > 0 {
 			out = append(out, p)
 		}
 	}
 	return out
+}
+
+// goodsOf returns the best that a collection sells. A sale can give its passes an expiry of its own.
+func (c *Counter) goodsOf(own passes.Collection) plans.Goods {
+	expires := own.Lasts > 0 ||
+		slices.ContainsFunc(c.Cards.OpenSales(own.Contract), func(s cards.Sale) bool { return s.Lasts > 0 }) ||
+		slices.ContainsFunc(c.Passes.Sales.Of(own.Contract), func(s passes.Sale) bool { return s.Lasts > 0 })
+	return plans.Goods{Pass: model.TokenRef{Chain: own.Chain, Contract: own.Contract}, Expires: expires}
 }
 
 func (c *Counter) describe(own passes.Collection) EmptiedPass {

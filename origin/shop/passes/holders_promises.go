@@ -29,7 +29,7 @@ type Promise struct {
 	Order, Name, Email string
 	PaidUntil          time.Time // until it is claimed
 
-	Permanent bool      // the origin minted it without an expiry
+	Permanent bool      // the origin has minted it, or will mint it, without an expiry
 	Expires   time.Time // as its last transaction left it; zero if the origin does not remember
 	Block     uint64    // of its last transaction, if known
 }
@@ -65,6 +65,7 @@ func promiseOf(o *order, p *pass, now time.Time) Promise {
 	if p == nil {
 		r.Token = strconv.FormatInt(o.Number, 10)
 		r.PaidUntil = o.PaidUntil
+		r.Permanent = o.Lasts == 0 && o.PaidUntil.IsZero()
 	} else {
 		r.Token = p.id()
 		r.Passkey = p.onPasskey()

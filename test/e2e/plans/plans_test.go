@@ -96,6 +96,10 @@ func (s *site) checkSound(v model.Video, plans []model.OfferPlan) error {
 		p := onSale[plan.Sale]
 		switch {
 		case plan.Kind == model.LinkPlan && plan.URL == "https://shop.example":
+			isRefused := func(p *pass) bool { return p.contract == plan.Pass.String() && !s.opens(p, v.Gate) }
+			if plan.Sufficient && slices.ContainsFunc(s.passes, isRefused) {
+				return fmt.Errorf("the chain disagrees with %+v", plan)
+			}
 		case p == nil || p.contract != plan.Pass.String():
 			return fmt.Errorf("%+v is not on sale", plan)
 		case !strings.Contains(strings.ToLower(string(v.Gate)), p.contract):

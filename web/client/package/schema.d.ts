@@ -13834,6 +13834,14 @@ export interface operations {
                     sale: string;
                     /** @description the video that has led the buyer here */
                     video?: string;
+                    /** @description either this or `passkey` gets the pass */
+                    wallet?: string;
+                    /** @description a P-256 public key in hex */
+                    passkey?: string;
+                    /** @description the passkey's id in base64url */
+                    credential_id?: string;
+                    /** @description the passkey cannot be synced */
+                    device_bound?: boolean;
                 };
             };
         };
@@ -13882,6 +13890,14 @@ export interface operations {
                         watch_url?: string;
                         /** @description that page may also have sales of collections that were not made here */
                         more_plans?: boolean;
+                        /** @description other passes of the request's wallet or passkey that open videos of this one */
+                        overlaps?: {
+                            pass_name: string;
+                            /** @description it is a membership, which this purchase does not end */
+                            renews?: boolean;
+                            /** @description this purchase adds no video today */
+                            opens_all?: boolean;
+                        }[];
                     };
                 };
             };

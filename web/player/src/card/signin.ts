@@ -43,7 +43,7 @@ export function teaser(parts: Parts): HTMLElement[] {
   if (links.length === 0) return [...picture, words, ...sales];
 
   const buttons = links.map((link, i) => button({ ...link, main: i === 0 && leadsToShop(parts) }));
-  return [...picture, words, ...sales, make('div', { class: 'choices shop' }, ...buttons)];
+  return [...picture, words, make('div', { class: 'choices shop' }, ...buttons), ...sales];
 }
 
 /** Whether the creator's shop is the next step: only it has passes, and this browser has never signed in. */

@@ -18,7 +18,7 @@ import { Checkouts, ownPass, type Price, readSale, type Sale } from './checkout'
 import { addressForm, type Chosen, hasTyped, walletChoices, watchWallets } from './destination';
 import { credentialOf } from './link';
 import { Member, takeLink } from './member';
-import { caveatOf, otherPlansOf } from './otherplans';
+import { caveatsOf, otherPlansOf } from './otherplans';
 import { whenAvailable } from './retry';
 import { choices, fold, linkToCopy, lostLink, note, secondary, show, view } from './view';
 
@@ -63,7 +63,9 @@ class BuyPage {
     // On a new phone, a customer looks like a stranger, and would otherwise pay again with a new passkey.
     const further = [...lostLink(), ...otherPlansOf(sale)];
     if (!price || sale.paused) {
-      const why = price ? t('This pass cannot be bought right now. Try again later.') : t('This sale has ended.');
+      const over =
+        sale.videos === 'gone' ? t('This pass is not on sale while it has no videos.') : t('This sale has ended.');
+      const why = price ? t('This pass cannot be bought right now. Try again later.') : over;
       show('no', sale.pass_name, note(why), ...theirs, ...further);
     } else if (sale.sold_out && !price.every)
       show('no', sale.pass_name, note(t('The passes are sold out.')), ...theirs, ...further);
@@ -103,9 +105,10 @@ class BuyPage {
       price.no_resale ? t('It stays on your passkey, and cannot be resold.') : '',
       t('The seller can take the pass back, for example after a refund.'),
     );
-    const caveat = caveatOf(this.sale, price);
+    const paysElsewhere = this.sale.overlaps?.some((o) => o.renews);
     return [
-      ...(caveat ? [make('p', { class: 'notice' }, caveat)] : []),
+      ...caveatsOf(this.sale, price).map((text) => make('p', { class: 'notice' }, text)),
+      ...(paysElsewhere ? [secondary(portalChoice(this.sale))] : []),
       ...(test ? [make('p', { class: 'notice' }, t('This is a test. No real money is paid.'))] : []),
       ...(soldOut
         ? [make('p', { class: 'notice' }, t('The passes are sold out. Only former members can join again.'))]
@@ -178,27 +181,32 @@ class BuyPage {
     this.busy = true;
     view.problem = '';
     show('turn', t('One moment'));
+
+    let to = {};
     try {
-      const to = await recipient(); // first, because a passkey's prompt must follow the press at once
-      if (!(await this.hasNewCaveat(price))) return await this.checkouts.start(price.sale, to, this.member?.link ?? '');
-      view.problem = t('Nothing was charged.');
+      to = await recipient(); // first, because a passkey's prompt must follow the press at once
+      if (!(await this.hasNewCaveat(price, to)))
+        return await this.checkouts.start(price.sale, to, this.member?.link ?? '');
+      view.problem = t('Nothing was charged yet. Read this first, and continue if you still want the pass.');
     } catch (e) {
       this.refusal = (e instanceof Problem && (e.refusal as { field?: string } | undefined)?.field) || '';
       view.problem = this.explain(e);
       view.triesElsewhere = e instanceof PasskeyError && e.triesElsewhere;
       if (e instanceof Problem && e.status === 409) this.passkey = undefined; // they may want another
     }
-    this.sale = await readSale(price.sale).catch(() => this.sale);
+
+    this.sale = await readSale(price.sale, to).catch(() => this.sale);
     this.price = this.sale.prices.find((p) => p.sale === price.sale) ?? this.sale.prices[0];
     this.busy = false;
     this.draw();
   }
 
-  /** The creator may have changed the videos while this page was open. */
-  private async hasNewCaveat(price: Price): Promise<boolean> {
-    const sale = await readSale(price.sale);
-    const caveat = caveatOf(sale, sale.prices.find((p) => p.sale === price.sale) ?? price);
-    return caveat !== '' && caveat !== caveatOf(this.sale, price);
+  /** Only now is the buyer known, and the creator may have changed the videos while this page was open. */
+  private async hasNewCaveat(price: Price, recipient: object): Promise<boolean> {
+    const sale = await readSale(price.sale, recipient);
+    const shown = caveatsOf(this.sale, price);
+    const caveats = caveatsOf(sale, sale.prices.find((p) => p.sale === price.sale) ?? price);
+    return caveats.some((text) => !shown.includes(text));
   }
 
   private explain(e: unknown): string {

@@ -31,6 +31,8 @@ export interface Sale {
   /** The buyer's video, on whose page the plans on the chain are bought. */
   watch_url?: string;
   more_plans?: boolean;
+  /** The recipient's other passes for the same videos. */
+  overlaps?: { pass_name: string; renews?: boolean }[];
 }
 
 interface Receipt {
@@ -52,7 +54,8 @@ const api = new Api();
 const within = 30_000; // ms; the origin waits for Stripe
 const call = <T>(verb: string, body: object): Promise<T> => api.call('POST', `/v1/checkouts${verb}`, body, within);
 
-export const readSale = (sale: string): Promise<Sale> => call(':readSale', { sale, ...(video && { video }) });
+export const readSale = (sale: string, recipient = {}): Promise<Sale> =>
+  call(':readSale', { sale, ...(video && { video }), ...recipient });
 
 const stored = 'streamgate:checkouts';
 const mostKept = 20;

@@ -8,10 +8,17 @@ import type { Price, Sale } from './checkout';
 import { video } from './link';
 import { secondary } from './view';
 
-/** What a buyer must read before paying a price; empty if nothing. */
-export function caveatOf(sale: Sale, price: Price): string {
-  if (sale.videos === 'none_yet') return t('This pass has no videos yet. You can watch once they are published.');
-  return price.insufficient ? t('This pass alone does not open the video that you came from.') : '';
+/** What a buyer must read before paying a price. */
+export function caveatsOf({ videos, overlaps = [] }: Sale, price: Price): string[] {
+  if (videos === 'none_yet') return [t('This pass has no videos yet. You can watch once they are published.')];
+
+  const caveats = overlaps.map(({ pass_name: name, renews }) =>
+    renews
+      ? t('You also pay for {name}. That membership goes on until you cancel it.', { name })
+      : t('You already have {name}, which opens all of these videos.', { name }),
+  );
+  if (price.insufficient) caveats.push(t('This pass alone does not open the video that you came from.'));
+  return caveats;
 }
 
 export function otherPlansOf(sale: Sale): HTMLElement[] {

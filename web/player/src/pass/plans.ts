@@ -82,7 +82,7 @@ export function missingText({ missing_prices: why }: PlanList = {}): string {
 export function offerText(offer: Offer = {}): string {
   const sales = openSales(offer).map((s) => withCaveat(termsText(s), offer, s));
   const links = planLinks(offer, '').map((choice) => choice.label);
-  return [...sales, ...links, missingText(offer)].filter(Boolean).join('; ');
+  return [...links, ...sales, missingText(offer)].filter(Boolean).join('; ');
 }
 
 const longestPause = 15_000; // ms

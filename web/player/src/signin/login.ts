@@ -95,7 +95,7 @@ export class Login {
       passkey: this.passkeyChoice(),
       passkeyIs: this.passkeyIs(),
       free: isRefused ? [] : freePasses(this.parts), // a refusal has its own
-      sells: !isRefused && openSales(about.facts.offer).length > 0,
+      sells: !isRefused && openSales(about.facts.offer).length > 0 && !about.facts.offer?.plans?.some((p) => p.kind === 'card'),
       copyLink: copyLink(this.parts),
       lost: lostPasskey(this.parts),
     });

@@ -39,6 +39,12 @@ export function PassFigures({ pass, name, counts, isOwn }: Props): JSX.Element {
       {counts && customers('held', t('Holders'))}
       {!!counts?.unclaimed && customers('unclaimed', t('Not claimed'))}
       {!!counts?.expired && customers('expired', t('Expired'))}
+      {byCard?.videos === 'gone' && (
+        <div>
+          <dt>{t('Not on sale')}</dt>
+          <dd class="stop">{t('No published video')}</dd>
+        </div>
+      )}
       {byCard?.members && (
         <div>
           <dt>{t('Monthly income')}</dt>

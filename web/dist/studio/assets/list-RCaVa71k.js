@@ -1,1 +1,0 @@
-export{t as PassList}from"./list-Ca5G4u-w.js";
