@@ -47,7 +47,7 @@ const follow = async (phone, within, name) =>
 
 async function pay(phone, button = 'Continue with a new passkey') {
   await phone.press(button);
-  await phone.page.getByLabel('Email').fill('buyer@yard.example');
+  await phone.page.getByLabel('Email').fill(phone.email);
   await phone.page.getByLabel('Name on the card').fill('A Buyer');
   await phone.page.getByRole('button', { name: 'Pay' }).click();
   await phone.reads('The pass is on your passkey');
@@ -55,6 +55,7 @@ async function pay(phone, button = 'Continue with a new passkey') {
 
 async function buyFromHome(label) {
   const phone = await opened(openPhone(demo));
+  phone.email = `buyer${byCard.indexOf(label)}@yard.example`; // one address would make them one customer
   await phone.page.goto(home);
   await follow(phone, showcaseOn(phone.page), label);
   await pay(phone);
