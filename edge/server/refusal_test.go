@@ -18,7 +18,9 @@ var (
 )
 
 // Describe says that the viewer has no pass, and that both sales are open.
-func (f *fakes) Describe(_ context.Context, gate json.RawMessage, w model.Wallet, at []model.BlockRef, sales []model.SaleRef) (out model.RefusalDetails, err error) {
+func (f *fakes) Describe(
+	_ context.Context, gate json.RawMessage, w model.Wallet, at []model.BlockRef, sales []model.SaleRef,
+) (out model.RefusalDetails, err error) {
 	if w != viewer || (gate != nil && len(at) != 1) {
 		return out, fault.New("test", fault.Invalid, "asked about %v at %v", w, at)
 	}
@@ -97,7 +99,8 @@ func TestRefusalSaysWhatTheWalletHas(t *testing.T) {
 	if out.Detail != "holds none" || out.Wallet != viewer || out.Chain != 5 || out.Block != 9 || len(out.Rules) != 1 || out.Rules[0].Name != "Workshop Pass" || out.Link.Host != "yard.example" || out.Link.Words != "Courses" {
 		t.Errorf("%s", got.body)
 	}
-	if len(out.Sales) != 2 || out.Sales[0].Claim == nil || out.Sales[1].Claim != nil || out.Sales[1].Transaction.Value != "0x1a" || out.Sales[1].Transaction.ChainID != "0x1" {
+	if len(out.Sales) != 2 || out.Sales[0].Claim == nil || out.Sales[1].Claim != nil ||
+		out.Sales[1].Transaction.Value != "0x1a" || out.Sales[1].Transaction.ChainID != "0x1" {
 		t.Fatalf("sales: %s", got.body)
 	}
 	if c := out.Sales[0].Claim.TypedData; c.PrimaryType != "ClaimPass" || !strings.EqualFold(c.Message.Wallet, viewer.String()) || c.Message.Number != "0" {
@@ -131,7 +134,8 @@ func TestWaitingRequestOpensASessionWhenThePassArrives(t *testing.T) {
 func TestClaimIsForTheWalletThatIsSignedIn(t *testing.T) {
 	h := start(t)
 	c := h.client("h2")
-	const path, claim = "/v1/videos/v1/claims", `{"chain":1,"contract":"0x0700000000000000000000000000000000000000","deadline":"2030-01-01T00:00:00Z","signature":"0x1234"}`
+	const path = "/v1/videos/v1/claims"
+	const claim = `{"chain":1,"contract":"0x0700000000000000000000000000000000000000","deadline":"2030-01-01T00:00:00Z","signature":"0x1234"}`
 	if got := h.do(c, "POST", path, claim); got.status != 401 {
 		t.Errorf("without a login: status %d", got.status)
 	}

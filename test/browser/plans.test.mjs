@@ -236,7 +236,7 @@ step('pages that were open before a new gate sell the old pass to nobody', async
   await inspect(buyer.page, 'plans-refusal');
 
   const [{ id: sale }] = (await shop.api('GET', `/v1/passes/${passes.course}/card_sales`)).card_sales;
-  const { secret } = await shop.api('POST', '/v1/checkouts', { sale, wallet: buyer.client.account.address });
+  const { url: atStripe } = await shop.api('POST', '/v1/checkouts', { sale, wallet: buyer.client.account.address });
 
   const { warnings } = await shop.api('PATCH', `/v1/series/${series}`, { gate: rule('erc5643', passes.club) });
   assert.equal(warnings.length, 4);
@@ -253,11 +253,7 @@ step('pages that were open before a new gate sell the old pass to nobody', async
   await assertPlans(phone.page, byCard.slice(1, 3));
   await phone.page.goto((await shop.api('GET', `/v1/passes/${passes.course}/offer`)).url);
   await phone.reads('not on sale while it has no videos');
-  const isClosed = () =>
-    shop.api('POST', '/v1/checkouts:read', { secret }).then(
-      () => false,
-      (e) => /no such/.test(e.message),
-    );
+  const isClosed = async () => (await (await fetch(atStripe)).text()).includes('This page has expired');
   await eventually('the open checkout is closed', isClosed);
 });
 
