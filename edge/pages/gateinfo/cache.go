@@ -100,19 +100,6 @@ func (c *Cache) Sale(ref model.SaleRef) (model.Sale, Knowledge) {
 	return model.Sale{}, Reading
 }
 
-// Sales returns the sales that are Known. Pending is true if another one is Reading.
-func (c *Cache) Sales(refs []model.SaleRef) (sales []model.Sale, pending bool) {
-	for _, ref := range refs {
-		switch sale, knowledge := c.Sale(ref); knowledge {
-		case Known:
-			sales = append(sales, sale)
-		case Reading:
-			pending = true
-		}
-	}
-	return sales, pending
-}
-
 // Wait returns when the reads that earlier lookups started have ended, or when ctx ends.
 func (c *Cache) Wait(ctx context.Context) {
 	if c == nil {

@@ -125,11 +125,11 @@ func TestAnOldSaleIsNotShown(t *testing.T) {
 	withCache(t, func(t *testing.T, c *Cache, w *watcher) {
 		refs := []model.SaleRef{{Chain: 1, Contract: model.Address{7}}}
 		for _, want := range []int{1, 0} {
-			if sales, pending := c.Sales(refs); len(sales) != 0 || !pending {
+			if sales, pending := lookUp(c, refs); len(sales) != 0 || !pending {
 				t.Errorf("before the read: %v, pending %v", sales, pending)
 			}
 			c.Wait(t.Context())
-			if sales, pending := c.Sales(refs); len(sales) != want || pending {
+			if sales, pending := lookUp(c, refs); len(sales) != want || pending {
 				t.Errorf("%v, pending %v; want %d", sales, pending, want)
 			}
 			w.down.Store(true)

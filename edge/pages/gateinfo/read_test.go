@@ -55,14 +55,14 @@ func TestManySalesAreReadWhileAnotherChainHangs(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := New(distantWatcher{})
 		go func() { _ = c.Run(t.Context()) }()
-		c.Sales(salesOn(hangingChain, 96))
+		lookUp(c, salesOn(hangingChain, 96))
 		time.Sleep(time.Second)
 
 		refs := salesOn(1, 96)
-		c.Sales(refs)
+		lookUp(c, refs)
 		time.Sleep(gatherTime + 3*coldRead)
 		synctest.Wait()
-		if sales, pending := c.Sales(refs); len(sales) != len(refs) || pending {
+		if sales, pending := lookUp(c, refs); len(sales) != len(refs) || pending {
 			t.Errorf("%d sales, pending %v", len(sales), pending)
 		}
 	})
@@ -73,7 +73,7 @@ func TestAnUnreadableSaleHidesNoOther(t *testing.T) {
 		refs := salesOn(1, 16)
 		c := New(distantWatcher{unreadable: refs[0], other: refs[15]})
 		go func() { _ = c.Run(t.Context()) }()
-		c.Sales(refs)
+		lookUp(c, refs)
 		c.Wait(t.Context())
 
 		wantKnowledge(t, c, refs[0], Unreadable)
@@ -82,4 +82,16 @@ func TestAnUnreadableSaleHidesNoOther(t *testing.T) {
 			wantKnowledge(t, c, ref, Known)
 		}
 	})
+}
+
+// lookUp returns the sales that are known, and whether another is being read.
+func lookUp(c *Cache, refs []model.SaleRef) (sales []model.Sale, pending bool) {
+	for _, ref := range refs {
+		sale, knowledge := c.Sale(ref)
+		if knowledge == Known {
+			sales = append(sales, sale)
+		}
+		pending = pending || knowledge == Reading
+	}
+	return sales, pending
 }

@@ -15,23 +15,27 @@ const withdrawalCheck = 3 * time.Second
 // CloseWithdrawn closes the open checkouts of prices that must not be paid any more, until ctx ends. Otherwise a buyer
 // who is on Stripe's page could join a deleted course for half an hour.
 func (s *Service) CloseWithdrawn(ctx context.Context, isWithdrawn func(model.OfferPlan) bool) error {
-	closeAll := func(ctx context.Context) (failed error) {
+	due.Repeat(ctx, due.Backoff{Min: withdrawalCheck, Max: withdrawalCheck}, nil, func(ctx context.Context) error {
+		var failed error
 		for sale, orders := range s.unpaidBySale() {
 			price, err := s.Plan(sale)
-			if err != nil || !isWithdrawn(price) { // a restored origin may not know the sale
-				continue
-			}
-			for _, o := range orders {
-				if err := s.closeCheckout(ctx, o); err != nil {
-					failed = errors.Join(failed, err)
-					break // Stripe is probably away
-				}
+			if err == nil && isWithdrawn(price) { // a restored origin may not know the sale
+				failed = errors.Join(failed, s.closeCheckouts(ctx, orders))
 			}
 		}
+		s.noteResult(ctx, withdrawalWork, failed)
 		return failed
-	}
+	})
+	return nil
+}
 
-	due.Repeat(ctx, due.Backoff{Min: withdrawalCheck, Max: withdrawalCheck}, nil, closeAll)
+// closeCheckouts stops at the first failure, because Stripe is then probably unavailable.
+func (s *Service) closeCheckouts(ctx context.Context, orders []order) error {
+	for _, o := range orders {
+		if err := s.closeCheckout(ctx, o); err != nil {
+			return err
+		}
+	}
 	return nil
 }
 

@@ -16,11 +16,12 @@ import (
 
 // The kinds of work that can have a problem. Each trigger is one too.
 const (
-	keyWork      = "key"
-	pollWork     = "poll"
-	checkoutWork = "checkout/" // and the id of a sale
-	passWork     = "pass/"     // and a PassOrder
-	stopWork     = "stop/"     // and the id of an order
+	keyWork        = "key"
+	pollWork       = "poll"
+	checkoutWork   = "checkout/" // and the id of a sale
+	passWork       = "pass/"     // and a PassOrder
+	stopWork       = "stop/"     // and the id of an order
+	withdrawalWork = "withdrawal"
 )
 
 // problemsShown limits the different problems in a Status.
