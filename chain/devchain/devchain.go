@@ -17,6 +17,7 @@ import (
 	"net"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/ethereum/go-ethereum/common"
@@ -87,6 +88,8 @@ type Chain struct {
 	stop     context.CancelFunc
 	stopping <-chan struct{} // closed when the chain begins to stop
 	done     chan struct{}   // closed when it has stopped
+
+	hasEarlyReceipts atomic.Bool
 }
 
 // Start runs a chain until ctx ends or Close is called.

@@ -35,6 +35,9 @@ func (c *Chain) receipts() (*receiptAPI, error) {
 // GetTransactionReceipt returns a receipt once its block is the head or below it, and is on disk if the chain has a folder.
 func (a *receiptAPI) GetTransactionReceipt(ctx context.Context, hash common.Hash) (map[string]any, error) {
 	receipt, err := a.geth.GetTransactionReceipt(ctx, hash)
+	if receipt == nil && a.c.hasEarlyReceipts.Load() {
+		return a.c.earlyReceipt(ctx, hash)
+	}
 	if err != nil || receipt == nil {
 		return nil, err
 	}

@@ -198,7 +198,7 @@ func (c *Chain) head() model.BlockRef {
 	return model.BlockRef{Chain: c.cfg.ChainID, Number: h.Number.Uint64(), Hash: model.Hash(h.Hash()), Time: time.Unix(int64(h.Time), 0)}
 }
 
-// devAPI serves dev_commit, dev_fork and dev_skipTo over JSON-RPC.
+// devAPI serves the JSON-RPC methods that control the chain, such as dev_commit.
 type devAPI struct{ c *Chain }
 
 // Commit seals a block now.
@@ -209,3 +209,11 @@ func (a *devAPI) Fork(depth uint64) (model.BlockRef, error) { return a.c.Fork(de
 
 // SkipTo moves the chain's time forward, to so many seconds since 1970.
 func (a *devAPI) SkipTo(seconds int64) error { return a.c.SkipTo(time.Unix(seconds, 0)) }
+
+// SetBlockTime changes Config.BlockTime.
+func (a *devAPI) SetBlockTime(seconds uint16) error {
+	return a.c.do(func() error {
+		a.c.pace.blockTime = time.Duration(seconds) * time.Second
+		return nil
+	})
+}
