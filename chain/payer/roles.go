@@ -12,8 +12,8 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-// Roles reads what the key and a second admin may do in some collections. admin may be zero. With Multicall3, that is
-// one call besides the head. A collection that does not answer is left out.
+// Roles reads what the key and a second admin may do in some collections, and their profiles. admin may be zero. With
+// Multicall3, that is one call besides the head. A collection that does not answer is left out.
 func (p *Payer) Roles(
 	ctx context.Context, admin model.Address, passes ...model.Address,
 ) (map[model.Address]model.PassRoles, error) {
@@ -22,13 +22,13 @@ func (p *Payer) Roles(
 		return nil, err
 	}
 	contract, names := bindings.NewAccessPass(), operator.Roles()
-	var questions [][]byte // one for each of names, and the last about admin
+	var questions [][]byte // one for each of names, then one about admin, and the profile
 	for _, name := range names {
 		role, _ := operator.RoleHash(name) // a known name
 		questions = append(questions, contract.PackHasRole(role, common.Address(p.Account())))
 	}
 	adminRole, _ := operator.RoleHash("admin")
-	questions = append(questions, contract.PackHasRole(adminRole, common.Address(admin)))
+	questions = append(questions, contract.PackHasRole(adminRole, common.Address(admin)), operator.ProfileCall())
 
 	var calls []bindings.MulticallCall3
 	for _, pass := range passes {
@@ -40,13 +40,15 @@ func (p *Payer) Roles(
 	if err != nil {
 		return nil, err
 	}
+
 	out := map[model.Address]model.PassRoles{}
 	for i, pass := range passes {
-		has, answered := unpackRoles(results[i*len(questions):][:len(questions)])
+		answers := results[i*len(questions):][:len(questions)]
+		has, answered := unpackRoles(answers[:len(answers)-1])
 		if !answered {
 			continue
 		}
-		roles := model.PassRoles{LacksAdmin: !admin.IsZero() && !has[len(names)]}
+		roles := model.PassRoles{LacksAdmin: !admin.IsZero() && !has[len(names)], Profile: unpackProfile(answers[len(answers)-1])}
 		for j, name := range names {
 			if !has[j] {
 				roles.KeyLacks = append(roles.KeyLacks, name)
@@ -55,6 +57,15 @@ func (p *Payer) Roles(
 		out[pass] = roles
 	}
 	return out, nil
+}
+
+// unpackProfile returns nil for the contract of releases up to 0.4, which reverts.
+func unpackProfile(r bindings.MulticallResult) *model.PassProfile {
+	profile, err := operator.ProfileOf(r.ReturnData)
+	if err != nil || !r.Success {
+		return nil
+	}
+	return &profile
 }
 
 // unpackRoles decodes the results of hasRole, and reports whether all are valid.

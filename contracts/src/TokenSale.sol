@@ -83,7 +83,8 @@ contract TokenSale is ReentrancyGuardTransient {
     /// ReceiveWithAuthorization to this sale, for the price, with a validAfter of 0. The token checks that, and lets
     /// only this sale redeem it, once.
     /// @param nonce any, but one that starts with this sale's address must end with the number of passes that the
-    /// wallet has got here. A buyer who signs such a nonce twice, or then uses buy(), still pays once.
+    /// wallet has got here. A buyer who signs such a nonce twice still pays once. buy() has no number, so it
+    /// pays again if it is mined after the authorization.
     function buyWithAuthorization(address wallet, uint256 validBefore, bytes32 nonce, bytes calldata signature)
         external
         nonReentrant

@@ -4,6 +4,8 @@ import (
 	"context"
 	"fmt"
 	"net/url"
+	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -13,24 +15,25 @@ import (
 )
 
 func grantColumns() []string {
-	return []string{"kind", "id", "name", "video", "created_by", "expires_at"}
+	return []string{"kind", "id", "name", "video", "created_by", "expires_at", "paused", "payee"}
 }
 
 func grantCmd(d Deps, api *kit.API) *cobra.Command {
-	parent := &cobra.Command{Use: "grant", Short: "List and revoke everything that gives access: links, sessions, keys, webhooks and more",
+	parent := &cobra.Command{Use: "grant", Short: "List and revoke everything that gives access or directs money: links, sessions, keys, sales and more",
 		Example: "  streamgate grant list --created-by member:c2vk5n7qtu\n  streamgate grant end upload_link x7q2m4kd5a\n  streamgate grant revoke member:c2vk5n7qtu"}
 	parent.PersistentFlags().BoolVar(&api.JSON, "json", false, "print JSON")
-	parent.AddCommand(grantListCmd(d, api), grantRevokeCmd(d, api),
+	parent.AddCommand(grantListCmd(d, api), grantRevokeCmd(d, api), grantConfirmCmd(api),
 		kit.RemoveCmd(api, "end KIND ID", "Revoke one grant", "  streamgate grant end upload_link x7q2m4kd5a   # as 'streamgate grant list' shows it", "/v1/grants/%s/%s"))
 	return parent
 }
 
 func grantListCmd(d Deps, api *kit.API) *cobra.Command {
 	params := url.Values{}
-	cmd := &cobra.Command{Use: "list", Short: "List what gives access, and who created it", Args: cobra.NoArgs,
+	cmd := &cobra.Command{Use: "list", Short: "List what gives access or directs money, and who created it", Args: cobra.NoArgs,
 		Long: `List what gives access, as far as your scopes allow. The kinds are member, invitation, key,
 login_link, recovery_link, recovered_passkey, studio_session, upload_link, stream_key, claim_link,
-preview, webhook, node, node_invitation, viewer_link and viewer_session.`,
+preview, webhook, node, node_invitation, viewer_link and viewer_session. Those that direct money
+are sale, royalty, offer_link and stripe_account.`,
 		Example: "  streamgate grant list --created-by member:c2vk5n7qtu\n  streamgate grant list --kind upload_link,preview"}
 	set := func(name string) func(string) error {
 		return func(value string) error { params.Set(name, value); return nil }
@@ -38,6 +41,23 @@ preview, webhook, node, node_invitation, viewer_link and viewer_session.`,
 	cmd.Flags().Func("created-by", "only what this `ACTOR` created, itself or through its keys: member:ID, key:ID or admin", set("created_by"))
 	cmd.Flags().Func("kind", "only these `KINDS`, separated by commas", set("kind"))
 	return kit.ListCmdWith(api, cmd, client.Query{Path: "/v1/grants", Name: "grants", Params: params}, grantColumns()...)
+}
+
+func grantConfirmCmd(api *kit.API) *cobra.Command {
+	return &cobra.Command{Use: "confirm KIND ID", Short: "Keep a sale, royalty, link or Stripe account as your own", Args: cobra.ExactArgs(2),
+		Long: `Become the creator of a grant that directs money, so that revoking its earlier creator spares it.
+For a Stripe account that was revoked, this resumes checkouts. Check the payee first.`,
+		Example: "  streamgate grant list --kind stripe_account\n  streamgate grant confirm stripe_account 5d41402abc4b2a76",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			return api.Call(cmd.Context(), "POST", client.Path("/v1/grants/%s/%s:confirm", args...), nil, nil)
+		}}
+}
+
+// moneyKinds are the kinds of grants that direct money.
+const moneyKinds = "sale,royalty,offer_link,stripe_account"
+
+func directsMoney(g map[string]any) bool {
+	return slices.Contains(strings.Split(moneyKinds, ","), fmt.Sprint(g["kind"]))
 }
 
 // revoked is the answer of POST /v1/grants:revoke.
@@ -59,14 +79,23 @@ func (r revoked) print(d Deps) error {
 	if len(r.Ended) == 0 {
 		return nil
 	}
+
+	for _, g := range r.Ended {
+		if g["kind"] == "stripe_account" {
+			fmt.Fprintf(d.Err, "Nobody can buy by card until an owner connects a key, or runs: streamgate grant confirm stripe_account %s\n", kit.Cell(g["id"]))
+		}
+	}
 	return kit.PrintTable(d.Out, r.Ended, grantColumns())
 }
 
 func grantRevokeCmd(d Deps, api *kit.API) *cobra.Command {
-	return &cobra.Command{Use: "revoke ACTOR", Short: "Revoke everything that a member or key created, including keys and webhooks", Args: cobra.ExactArgs(1),
+	return &cobra.Command{Use: "revoke ACTOR", Short: "Revoke everything that a member or key created, including keys, webhooks and sales", Args: cobra.ExactArgs(1),
 		Long: `Revoke everything that a member or key created, itself or through its keys. This also works after
 its removal. Members and nodes that it invited stay, as do wallets that viewers linked. The key
-that runs this command stays too, with what it created. After replacing the admin token, use "admin".`,
+that runs this command stays too, with what it created. After replacing the admin token, use "admin".
+
+Its sales, royalties and links to other shops end for good, and its Stripe account takes no new
+checkouts. To keep one of these, run 'streamgate grant confirm' first.`,
 		Example: "  streamgate grant revoke member:c2vk5n7qtu\n  streamgate grant revoke key:x7q2m4kd5a",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return api.With(func(c *client.Client) error {
@@ -77,6 +106,7 @@ that runs this command stays too, with what it created. After replacing the admi
 				case api.JSON:
 					return kit.PrintJSON(d.Out, out)
 				}
+				defer warnOfUnknownMakers(cmd.Context(), d, c)
 				return out.print(d)
 			})
 		}}
@@ -106,14 +136,30 @@ func printRemaining(d Deps, actor string, remaining []map[string]any) error {
 		return nil
 	}
 	fmt.Fprintf(d.Err, "These were created by %s and still work. 'streamgate grant revoke %[1]s' revokes all but members and nodes:\n", kit.Printable(actor))
-	return kit.PrintTable(d.Out, remaining, grantColumns())
+	if err := kit.PrintTable(d.Out, remaining, grantColumns()); err != nil {
+		return err
+	}
+	if slices.ContainsFunc(remaining, directsMoney) {
+		fmt.Fprintln(d.Err, "Buyers' money still goes to these payees. To keep one, run 'streamgate grant confirm KIND ID'.")
+	}
+	return nil
+}
+
+// warnOfUnknownMakers mentions the grants that direct money and have no recorded creator, because they may be those of
+// somebody who leaves. An origin or a caller that cannot list them gets no warning.
+func warnOfUnknownMakers(ctx context.Context, d Deps, c *client.Client) {
+	all, err := client.All[map[string]any](ctx, c, client.Query{Path: "/v1/grants", Name: "grants", Params: url.Values{"kind": {moneyKinds}}})
+	isUnknown := func(g map[string]any) bool { return directsMoney(g) && g["created_by"] == nil }
+	if err == nil && slices.ContainsFunc(all.Entries, isUnknown) {
+		fmt.Fprintf(d.Err, "Some grants direct money and have no recorded creator. Check their payees: streamgate grant list --kind %s\n", moneyKinds)
+	}
 }
 
 // removeMakerCmd makes cmd remove a member or a key, and print what remains of its grants.
 func removeMakerCmd(d Deps, api *kit.API, cmd *cobra.Command, kind string) *cobra.Command {
 	var cascade bool
 	cmd.Args = cobra.ExactArgs(1)
-	cmd.Flags().BoolVar(&cascade, "cascade", false, "also revoke the keys and webhooks that the "+kind+" created")
+	cmd.Flags().BoolVar(&cascade, "cascade", false, "also revoke what the "+kind+" created, as 'grant revoke' does")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		return api.With(func(c *client.Client) (err error) {
 			ctx, actor := cmd.Context(), kind+":"+args[0]
@@ -126,7 +172,7 @@ func removeMakerCmd(d Deps, api *kit.API, cmd *cobra.Command, kind string) *cobr
 			}
 			if cascade {
 				if out.revoked, err = revokeGrants(ctx, c, actor); err != nil {
-					return fmt.Errorf("the %s was removed, but its keys and webhooks were not (run 'streamgate grant revoke %s'): %w", kind, actor, err)
+					return fmt.Errorf("the %s was removed, but not all that it created was revoked (run 'streamgate grant revoke %s'): %w", kind, actor, err)
 				}
 			}
 			if out.Remaining, err = remainingGrants(ctx, c, actor); err != nil {
@@ -135,6 +181,8 @@ func removeMakerCmd(d Deps, api *kit.API, cmd *cobra.Command, kind string) *cobr
 			if api.JSON {
 				return kit.PrintJSON(d.Out, out)
 			}
+
+			defer warnOfUnknownMakers(ctx, d, c)
 			fmt.Fprintf(d.Err, "Removed %s.\n", kit.Printable(actor))
 			if err := out.print(d); err != nil {
 				return err

@@ -10,16 +10,18 @@ import (
 
 func TestRemovalPrintsWhatRemains(t *testing.T) {
 	const list = "GET /v1/grants member:m1"
+	const unknownMakers = ";GET /v1/grants "
 	for _, c := range []struct {
 		args, calls, out, errs string
 		previousRelease        bool
 	}{
-		{args: "member remove m1", calls: "DELETE /v1/members/m1 ;" + list, out: "webhook"},
+		{args: "member remove m1", calls: "DELETE /v1/members/m1 ;" + list + unknownMakers, out: "0xb0b", errs: "no recorded creator"},
 		{args: "member remove m1 --json", calls: "DELETE /v1/members/m1 ;" + list, out: `"remaining": [`},
-		{args: "member remove m1", calls: "DELETE /v1/members/m1 ;" + list, previousRelease: true, errs: "Removed member:m1."},
+		{args: "member remove m1", calls: "DELETE /v1/members/m1 ;" + list + unknownMakers, previousRelease: true, errs: "Removed member:m1."},
 		{args: "member set m1 --role analyst", calls: "PATCH /v1/members/m1 ;" + list, out: "webhook"},
-		{args: "key end k1 --cascade", calls: "DELETE /v1/keys/k1 ;POST /v1/grants:revoke ;GET /v1/grants key:k1", out: "successor"},
+		{args: "key end k1 --cascade", calls: "DELETE /v1/keys/k1 ;POST /v1/grants:revoke ;GET /v1/grants key:k1" + unknownMakers, out: "successor"},
 		{args: "grant list --created-by member:m1", calls: list, out: "film"},
+		{args: "grant confirm sale s1", calls: "POST /v1/grants/sale/s1:confirm "},
 		{args: "grant end preview p1", calls: "DELETE /v1/grants/preview/p1 "},
 		{args: "webhook rotate-secret w1", calls: "POST /v1/webhooks/w1:rotateSecret ", out: "whsec_new\n"},
 	} {
@@ -32,7 +34,8 @@ func TestRemovalPrintsWhatRemains(t *testing.T) {
 			case c.previousRelease:
 				http.NotFound(w, r)
 			default:
-				fmt.Fprint(w, `{"id":"m1","secret":"whsec_new","grants":[{"kind":"webhook","id":"w1"},{"kind":"preview","video":"film"}],"ended":[{"kind":"key","name":"successor"}],"ended_count":1}`)
+				fmt.Fprint(w, `{"id":"m1","secret":"whsec_new","grants":[{"kind":"webhook","id":"w1"},{"kind":"preview","video":"film"},
+					{"kind":"sale","payee":"0xb0b"}],"ended":[{"kind":"key","name":"successor"}],"ended_count":1}`)
 			}
 		}, strings.Fields(c.args)...)
 		var got []string

@@ -25,7 +25,7 @@ func TestProfileReachesTheChainOnceWhereverTheOriginDies(t *testing.T) {
 	w.dieAtEachStep(5, 1, func(p *process, round int) {
 		wanted := passes.Profile{Description: fmt.Sprint("Round ", round), Owner: model.Address{7}, RoyaltyBps: round}
 		if p.get(contract).Profile.Profile != wanted {
-			_, err := p.passes.Collections.SetProfile(contract, wanted)
+			_, err := p.passes.Collections.SetProfile(contract, wanted, nil)
 			p.unlessDead(err)
 		}
 		if p.awaitProfile(contract); p.dead() {

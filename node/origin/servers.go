@@ -33,6 +33,7 @@ import (
 	"github.com/streamgate/streamgate/origin/media/texttrack"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/label"
+	"github.com/streamgate/streamgate/origin/shop/moneygrant"
 	"github.com/streamgate/streamgate/origin/store/gateway"
 	"github.com/streamgate/streamgate/web"
 )
@@ -109,6 +110,11 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 		return err
 	}
 	r.parts.AddService("traces", traces.Run)
+
+	money := moneygrant.New(moneygrant.Config{Accounts: r.accounts, Catalog: r.catalog, Videos: videos{r}, Passes: r.passes,
+		Cards: r.cards, Log: r.Log}, r.rows)
+	r.parts.AddService("money grants", money.Run)
+
 	longest, pixels := r.prober.Limits()
 	r.creators, err = api.New(api.Config{Listener: ln, TLS: tls, Token: strings.TrimSpace(string(token)),
 		Proxies: c.TrustedProxies.Networks(), Origins: c.AllowedOrigins, ReadGate: r.readGate, Ready: r.Health.Ready,
@@ -124,7 +130,7 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 			Replies: r.catalog, Uploads: r.uploads, Checks: checks, Archive: importer{archiver, r.gateChanged},
 			Inbox: inbox, Metrics: m, Gateway: ipfs, Studio: pages, Client: web.ClientPackage(), Losses: r.lossCounter(directory),
 			Passes: r.passes, Labels: labels, Shop: r.catalog, Passkeys: passkeys, Customers: directory, Viewings: r.stream.viewings,
-			Mail: outbox, Cards: r.cards, Traces: traces,
+			Mail: outbox, Cards: r.cards, Traces: traces, Money: money,
 			Downloads: r.pipeline, Excerpts: r.excerpts, Trailers: r.trailers, Fetcher: r.fetcher,
 		})
 	if err != nil {

@@ -50,6 +50,7 @@ import (
 	"github.com/streamgate/streamgate/origin/rest/resttest"
 	"github.com/streamgate/streamgate/origin/shop/label"
 	"github.com/streamgate/streamgate/origin/shop/loss"
+	"github.com/streamgate/streamgate/origin/shop/moneygrant"
 	"github.com/streamgate/streamgate/origin/store"
 	"github.com/streamgate/streamgate/origin/store/storetest"
 	"github.com/streamgate/streamgate/origin/transfer/archive"
@@ -64,6 +65,7 @@ var wallet = model.Wallet{1, 2, 3}
 
 // origin is an origin that serves the creators' API on loopback.
 type origin struct {
+	money    *moneygrant.Registry
 	stripe   *fakestripe.Server
 	db       *kv.DB
 	t        *testing.T
@@ -146,6 +148,7 @@ func (w *origin) serve(db *kv.DB, m *rest.Metrics, cl cluster) {
 	byCard := w.cards(db, collections)
 	losses := &loss.Counter{Videos: w.catalog.Promised, SeriesGate: allSeries.Gate, ParseGate: parseGate, Customers: directory.Current,
 		Passes: collections, Cards: byCard}
+	w.money = moneygrant.New(moneygrant.Config{Accounts: w.accounts, Catalog: w.catalog, Videos: w.videos, Passes: collections, Cards: byCard}, db)
 	traces, err := leaks.New(leaks.Config{Dir: t.TempDir(), Catalog: w.catalog, Room: w.uploads.Room, Log: zap.NewNop()})
 	must(t, err)
 	server, err := api.New(api.Config{
@@ -164,7 +167,7 @@ func (w *origin) serve(db *kv.DB, m *rest.Metrics, cl cluster) {
 		Labels: labels, Audit: w.catalog, Events: w.events, Activity: w.activity, Statistics: w.statistics,
 		Webhooks: w.webhooks, Viewers: w.viewers(), Client: []byte("a package"), Accounts: w.accounts, Wallets: signers{},
 		Passkeys: w.passkeys(), Customers: directory, Viewings: w.viewings, Traces: traces,
-		Mail: w.outbox(db, collections), Cards: byCard, Losses: losses,
+		Mail: w.outbox(db, collections), Cards: byCard, Losses: losses, Money: w.money,
 		Replies: w.catalog, Uploads: w.uploads, Checks: w.checks(), Archive: w.archive, Inbox: w.inbox, Metrics: m})
 	must(t, err)
 	w.url = "https://" + l.Addr().String()

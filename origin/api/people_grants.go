@@ -28,7 +28,7 @@ const (
 	lapseRetry = 5 * time.Second
 )
 
-// grant is anything that gives access, in answers.
+// grant is anything that gives access or directs money, in answers.
 type grant struct {
 	Kind       string        `json:"kind"`
 	ID         string        `json:"id"`
@@ -39,6 +39,8 @@ type grant struct {
 	Video      model.VideoID `json:"video,omitempty"`
 	Site       model.Site    `json:"site,omitempty"`
 	Restricted bool          `json:"restricted,omitempty"` // of a key
+	Payee      string        `json:"payee,omitempty"`
+	Paused     bool          `json:"paused,omitempty"`
 	// For callers with people:read:
 	CreatorName   string `json:"creator_name,omitempty"`
 	CreatorStatus string `json:"creator_status,omitempty"`
@@ -194,24 +196,54 @@ func (s *Server) endGrant(w http.ResponseWriter, r *http.Request) error {
 	if k.end == nil {
 		return fault.At(op, fault.Invalid, "kind", "to remove a %[1]s, call DELETE /v1/%[1]ss/{%[1]s}", k.name)
 	}
-	if err := needScope(account.CallerOf(r.Context()), k.write); err != nil {
-		return err
-	}
-	var found []grant
-	err = s.eachGrant(r.Context(), k, func(g grant) {
-		if g.ID == r.PathValue("grant") {
-			found = append(found, g)
-		}
-	})
+	g, err := s.grantToChange(r, k)
 	if err != nil {
 		return err
 	}
-	if len(found) == 0 {
-		return fault.New(op, fault.NotFound, "no %s %.80q", k.name, r.PathValue("grant"))
+	return rest.NoContent(w, k.end(r.Context(), []grant{g}))
+}
+
+// confirmGrant answers POST /v1/grants/{kind}/{grant}:confirm.
+func (s *Server) confirmGrant(w http.ResponseWriter, r *http.Request) error {
+	k, err := s.kindNamed(r.PathValue("kind"))
+	if err != nil {
+		return err
 	}
-	noteVideo(r, found[0].Video)
-	rest.NoteDetail(r, map[string]string{"kind": k.name, "grant": found[0].ID, "created_by": found[0].CreatedBy})
-	return rest.NoContent(w, k.end(r.Context(), found))
+	if k.confirm == nil {
+		return fault.At("origin/api.confirmGrant", fault.Invalid, "kind", "only a sale, royalty, offer_link or stripe_account can be confirmed")
+	}
+
+	g, err := s.grantToChange(r, k)
+	if err != nil {
+		return err
+	}
+	return rest.NoContent(w, k.confirm(account.CallerOf(r.Context()), g))
+}
+
+// grantToChange finds the grant in a request's path, and names it in the audit line.
+func (s *Server) grantToChange(r *http.Request, k grantKind) (found grant, err error) {
+	if err := needScope(account.CallerOf(r.Context()), k.write); err != nil {
+		return found, err
+	}
+	err = s.eachGrant(r.Context(), k, func(g grant) {
+		if g.ID == r.PathValue("grant") {
+			found = g
+		}
+	})
+	if err != nil {
+		return found, err
+	}
+	if found.ID == "" {
+		return found, fault.New("origin/api.grantToChange", fault.NotFound, "no %s %.80q", k.name, r.PathValue("grant"))
+	}
+
+	detail := map[string]string{"kind": k.name, "grant": found.ID, "created_by": found.CreatedBy}
+	if found.Payee != "" {
+		detail["payee"] = found.Payee
+	}
+	noteVideo(r, found.Video)
+	rest.NoteDetail(r, detail)
+	return found, nil
 }
 
 // revokeGrants answers POST /v1/grants:revoke {created_by}. It spares the calling key and its grants, so that a key can
@@ -243,7 +275,7 @@ func (s *Server) revokeGrants(w http.ResponseWriter, r *http.Request) error {
 		}
 		var some []grant
 		err := s.eachGrant(r.Context(), k, func(g grant) {
-			if wanted(g) && !spared[g.CreatedBy] && g.Kind+":"+g.ID != who.Actor() {
+			if wanted(g) && !spared[g.CreatedBy] && g.Kind+":"+g.ID != who.Actor() && !g.Paused {
 				some = append(some, g)
 			}
 		})
@@ -255,9 +287,14 @@ func (s *Server) revokeGrants(w http.ResponseWriter, r *http.Request) error {
 		}
 	}
 	detail := map[string]string{"created_by": in.CreatedBy, "ended": strconv.Itoa(len(ended))}
+	// What directs money comes first, so that thousands of claim links cannot hide it.
+	slices.SortStableFunc(ended, func(a, b grant) int { return cmp.Compare(b.Payee, a.Payee) })
 	shown := ended[:min(len(ended), catalog.MaxPage)]
 	for _, g := range shown {
 		detail[g.Kind] = strings.TrimPrefix(detail[g.Kind]+","+g.ID, ",")
+		if g.Payee != "" {
+			detail["payees"] = strings.TrimPrefix(detail["payees"]+"; "+g.Payee, "; ")
+		}
 	}
 	rest.NoteDetail(r, detail)
 	if failed != nil {

@@ -14,6 +14,7 @@ import (
 	"github.com/streamgate/streamgate/origin/api/shop"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/rest"
+	"github.com/streamgate/streamgate/origin/shop/moneygrant"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
@@ -31,10 +32,12 @@ type grantKind struct {
 	each func(ctx context.Context, fn func(grant)) error
 	// end is nil if they have a route of their own for that.
 	end func(ctx context.Context, grants []grant) error
+	// confirm is nil unless they direct money.
+	confirm func(who account.Caller, g grant) error
 }
 
-// grantKinds lists everything that gives access. Keys come after the kinds that end with them, and node invitations
-// last, because revoking one waits for the other origins.
+// grantKinds lists everything that gives access or directs money. Keys come after the kinds that end with them, and
+// before the money that they could direct again. Node invitations are last, because revoking one waits for the other origins.
 func (s *Server) grantKinds() []grantKind {
 	const people, nodes, videos, viewers = account.PeopleWrite, account.NodesWrite, account.VideosWrite, account.ViewersWrite
 	return []grantKind{
@@ -64,9 +67,28 @@ func (s *Server) grantKinds() []grantKind {
 		{name: "webhook", read: account.PeopleRead, write: people, each: s.eachWebhook,
 			end: oneByOne(func(_ context.Context, g grant) error { return s.Webhooks.Delete(g.ID) })},
 		{name: "key", read: account.PeopleRead, write: people, each: s.eachEntry(account.Key), end: s.endEntries(account.Key)},
+		s.moneyKind(moneygrant.StripeAccount, people),
+		s.moneyKind(moneygrant.Royalty, videos),
+		s.moneyKind(moneygrant.Sale, videos),
+		s.moneyKind(moneygrant.OfferLink, videos),
 		{name: "node_invitation", read: account.NodesRead, write: nodes, lapses: true, each: s.eachNodeInvitation,
 			end: oneByOne(func(ctx context.Context, g grant) error { _, err := s.Cluster.RevokeInvitation(ctx, g.ID); return err })},
 	}
+}
+
+func (s *Server) moneyKind(kind moneygrant.Kind, write string) grantKind {
+	return grantKind{name: string(kind), read: account.VideosRead, write: write,
+		each: func(_ context.Context, fn func(grant)) error {
+			all, err := s.Money.List(kind)
+			for _, g := range all {
+				fn(grant{ID: g.ID, Name: g.Name, Payee: g.Payee, CreatedBy: g.By, CreatedAt: g.At, Paused: g.Paused})
+			}
+			return err
+		},
+		end: func(ctx context.Context, all []grant) error { return s.Money.End(ctx, kind, grantIDs[string](all)) },
+		confirm: func(who account.Caller, g grant) error {
+			return s.Money.Confirm(who, kind, moneygrant.Grant{ID: g.ID, Name: g.Name, Payee: g.Payee})
+		}}
 }
 
 func grantIDs[ID ~string](all []grant) []ID {

@@ -206,6 +206,7 @@ var sameCalls = []struct{ rpc, route, body, message string }{
 	{"PeopleService.CreateLoginLink", "POST /v1/login_links", `{}`, `{}`},
 	{"GrantService.ListGrants", "GET /v1/grants?created_by=admin&kind=login_link", ``, `{"created_by":"admin","kind":"login_link"}`},
 	{"GrantService.EndGrant", "DELETE /v1/grants/login_link/{CreateLoginLink.id}", ``, `{"kind":"login_link","grant":"{CreateLoginLink.id}"}`},
+	{"GrantService.ConfirmGrant", "POST /v1/grants/sale/none:confirm", ``, `{"kind":"sale","grant":"none"}`},
 	{"GrantService.RevokeGrants", "POST /v1/grants:revoke", `{"created_by":"key:none"}`, `{"created_by":"key:none"}`},
 	{"KeyService.ListKeys", "GET /v1/keys", ``, `{}`},
 	{"KeyService.CreateKey", "POST /v1/keys", `{"name":"site","scopes":["videos:read"],"expires_in":"24h"}`, `{"name":"site","scopes":["videos:read"],"expires_in":"24h"}`},

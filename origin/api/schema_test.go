@@ -109,6 +109,8 @@ func TestEveryCallAnswersAsItsSchemaSays(t *testing.T) {
 	})
 	must(t, err)
 	author, _ := w.key(`{"name":"author","scopes":["videos:read"]}`)
+	w.want(200, nil, "PATCH", clonedPath+"/offer", linkBody)
+	call("GrantService.ConfirmGrant", "/v1/grants/offer_link/"+w.grants("kind=offer_link")[0].ID+":confirm", "")
 	call("GrantService.RevokeGrants", "/v1/grants:revoke", `{"created_by":"key:`+author+`"}`)
 	call("VideoService.GetVideo", at, "")
 	call("VideoService.StartPreview", at+"/previews", "{}")

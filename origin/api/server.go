@@ -29,6 +29,7 @@ import (
 	"github.com/streamgate/streamgate/origin/shop/label"
 	"github.com/streamgate/streamgate/origin/shop/loss"
 	"github.com/streamgate/streamgate/origin/shop/mail"
+	"github.com/streamgate/streamgate/origin/shop/moneygrant"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
@@ -127,6 +128,7 @@ type Parts struct {
 	Labels    *label.Store
 	Customers *customers.Directory
 	Losses    *loss.Counter
+	Money     *moneygrant.Registry
 	// Mail sends claim links; nil if the operator has set no server.
 	Mail *mail.Outbox
 	// Cards sells passes through Stripe; nil like Passes.
@@ -146,7 +148,7 @@ func (p Parts) complete() bool {
 	// A nil pointer in an interface is not nil, so the pointers are compared one by one.
 	return !slices.Contains(required, nil) && p.Accounts != nil && p.Viewers != nil && p.Metrics != nil &&
 		p.Labels != nil && p.Passkeys != nil && p.Customers != nil && p.Viewings != nil && p.Traces != nil &&
-		p.Losses != nil && (p.Cards == nil) == (p.Passes == nil)
+		p.Losses != nil && p.Money != nil && (p.Cards == nil) == (p.Passes == nil)
 }
 
 // Server is the creators' API.
@@ -189,7 +191,7 @@ func New(cfg Config, parts Parts) (*Server, error) {
 	s.stop, s.ended = context.WithCancel(context.Background())
 	s.shop = shop.Handlers{Passes: s.Passes, Cards: s.Cards, Mail: s.Mail, Labels: s.Labels, Customers: s.Customers,
 		Accounts: s.Accounts, Cluster: s.Cluster, Offers: s.Shop, Videos: s.Videos, GetSeries: s.Series.GetSeries,
-		ClaimPage: s.studio(Studio.ClaimPage), PageURL: s.pageURL, ReadJPEG: s.readJPEG,
+		ClaimPage: s.studio(Studio.ClaimPage), PageURL: s.pageURL, ReadJPEG: s.readJPEG, Money: s.Money,
 		PublicURL: cfg.PublicURL, IsTestChain: cfg.IsTestChain, StripeStandIn: cfg.StripeStandIn}
 
 	all, err := calls()

@@ -50,6 +50,15 @@ func (s *Server) patchSite(w http.ResponseWriter, r *http.Request) error {
 	if err := rest.ReadJSON(w, r, &in); err != nil {
 		return err
 	}
+
+	detail := map[string]string{}
+	for name, address := range map[string]rest.Optional[string]{"contact": in.Contact, "terms_url": in.TermsURL} {
+		if address.Given {
+			detail[name] = address.Value
+		}
+	}
+	rest.NoteDetail(r, detail)
+
 	return s.editSite(w, r, func(front *model.Storefront) {
 		for field, change := range map[*string]rest.Optional[string]{&front.Name: in.Name, &front.Accent: in.Accent,
 			&front.About: in.About, &front.Contact: in.Contact, &front.TermsURL: in.TermsURL} {

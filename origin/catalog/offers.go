@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"reflect"
 	"slices"
 	"sync"
@@ -64,6 +65,53 @@ func (c *Catalog) SharedOffer(of OfferOwner) model.Offer {
 	c.offers.mu.RLock()
 	defer c.offers.mu.RUnlock()
 	return c.offers.byOwner[of]
+}
+
+// StoredOffer is what a creator has set for a video, or else for a series or a pass. Do not modify its sales.
+type StoredOffer struct {
+	model.Offer
+	Video model.VideoID
+	Owner OfferOwner
+}
+
+// StoredOffers returns all offers from memory, those of series and passes first.
+func (c *Catalog) StoredOffers() ([]StoredOffer, error) {
+	if err := c.index.wait(); err != nil {
+		return nil, fault.Wrap("origin/catalog.StoredOffers", err)
+	}
+	return slices.Collect(c.eachOffer), nil
+}
+
+// HasOffer reports whether one of StoredOffers matches. matches must not call the catalog.
+func (c *Catalog) HasOffer(matches func(model.Offer) bool) (bool, error) {
+	if err := c.index.wait(); err != nil {
+		return false, fault.Wrap("origin/catalog.HasOffer", err)
+	}
+	for stored := range c.eachOffer {
+		if matches(stored.Offer) {
+			return true, nil
+		}
+	}
+	return false, nil
+}
+
+func (c *Catalog) eachOffer(yield func(StoredOffer) bool) {
+	c.offers.mu.RLock()
+	shared := maps.Clone(c.offers.byOwner)
+	c.offers.mu.RUnlock()
+	for owner, o := range shared {
+		if !yield(StoredOffer{Offer: o, Owner: owner}) {
+			return
+		}
+	}
+
+	c.index.mu.RLock()
+	defer c.index.mu.RUnlock()
+	for _, e := range c.index.newest {
+		if e.Offer != nil && !yield(StoredOffer{Offer: *e.Offer, Video: e.ID}) {
+			return
+		}
+	}
 }
 
 // EditOffer changes the offer of a series or a pass, and tells the edges. An empty offer is removed.

@@ -156,17 +156,3 @@ func RefuseForeignPage(r *http.Request) error {
 	return fault.New("origin/rest.RefuseForeignPage", fault.Forbidden,
 		"a page of another site made this request: the studio's cookie only works for pages of %s", r.Host)
 }
-
-type detailKey struct{}
-
-// WithDetail returns a context in which NoteDetail sets *detail.
-func WithDetail(ctx context.Context, detail *map[string]string) context.Context {
-	return context.WithValue(ctx, detailKey{}, detail)
-}
-
-// NoteDetail sets the detail of the request's audit line, if it has one.
-func NoteDetail(r *http.Request, detail map[string]string) {
-	if into, ok := r.Context().Value(detailKey{}).(*map[string]string); ok {
-		*into = detail
-	}
-}

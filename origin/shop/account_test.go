@@ -1,6 +1,7 @@
 package shop_test
 
 import (
+	"context"
 	"testing"
 	"time"
 
@@ -62,7 +63,7 @@ func TestConnectingNamesEachMissingPermission(t *testing.T) {
 		w.must(w.stripe.Configure(fakestripe.Settings{NoRead: []string{"invoices"},
 			NoWrite: []string{"checkout", "refunds", "subscriptions", "billing_portal"}}))
 		const missing = "read Invoices, write Checkout Sessions, write Charges and Refunds, write Subscriptions, write Customer portal"
-		w.wantRefusal(w.cards.Connect(w.t.Context(), fakestripe.Key, false), fault.Conflict, missing)
+		w.wantRefusal(w.cards.Connect(w.t.Context(), fakestripe.Key, "admin", false), fault.Conflict, missing)
 
 		w.stop()
 		w.start()
@@ -96,8 +97,35 @@ func TestExpiredKeySaysWhatItCostsMembers(t *testing.T) {
 		w.wantProblem("expired. Until Stripe can be read, members are still charged")
 
 		w.must(w.stripe.Configure(fakestripe.Settings{}))
-		w.do(w.cards.Connect(w.t.Context(), fakestripe.Key, false))
+		w.do(w.cards.Connect(w.t.Context(), fakestripe.Key, "admin", false))
 		w.wantPaidTime(p)
+		w.wantProblem("")
+	})
+}
+
+func TestRevokedAccountClosesItsCheckoutsAndKeepsRenewing(t *testing.T) {
+	simulate(t, setup{}, func(w *world) {
+		sale := w.sell("month")
+		member, late := w.bought(sale), w.checkout(sale)
+		payee, _ := w.cards.Payee()
+		w.must(w.cards.Pause(payee.ID))
+
+		ctx, cancel := context.WithTimeout(w.t.Context(), time.Minute)
+		defer cancel()
+		w.must(w.cards.CloseWithdrawn(ctx, func(model.OfferPlan) bool { return false }))
+		if w.stripe.Pay(late.URL, fakestripe.Buyer{}) == nil {
+			w.t.Error("the checkout can still be paid")
+		}
+
+		w.stop()
+		w.start()
+		w.skip(month)
+		w.wantCharges(member, 2)
+		w.wantPaidTime(member)
+		w.wantProblem("checkouts are paused")
+
+		w.must(w.cards.Confirm(payee.ID, "admin"))
+		w.bought(sale)
 		w.wantProblem("")
 	})
 }

@@ -100,7 +100,7 @@ func (c *club) startSale() {
 	c.must(err)
 	c.await("the collection", func() bool { return c.passes.Collections.List()[0].State == passes.Done })
 
-	c.must(c.cards.Connect(c.b.Context(), fakestripe.Key, false))
+	c.must(c.cards.Connect(c.b.Context(), fakestripe.Key, "admin", false))
 	c.webhookSecret = c.stripe.Load().WebhookSecrets()["https://localhost"+cards.WebhookPath]
 	sale, err := c.cards.Sell(c.b.Context(), course, cards.Terms{Price: cards.Money{Amount: 900, Currency: "EUR"}, Every: "month"})
 	c.must(err)

@@ -88,7 +88,7 @@ func simulate(t *testing.T, s setup, test func(*world)) {
 		defer func() { w.stop() }()
 		_, err = w.passes.Collections.Create(passes.NewCollection{Name: "Course", Supply: s.supply, Lasts: int64(30 * day / time.Second)})
 		w.must(err)
-		w.must(w.cards.Connect(t.Context(), fakestripe.Key, false))
+		w.must(w.cards.Connect(t.Context(), fakestripe.Key, "admin", false))
 		w.wait(0)
 
 		test(w)

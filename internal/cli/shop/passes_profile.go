@@ -89,6 +89,8 @@ func (f *ProfileFlags) addTo(in map[string]any, was model.PassProfile) error {
 
 func passesProfileCmd(api *kit.API) *cobra.Command {
 	cmd := &cobra.Command{Use: "set-profile CONTRACT", Short: "Change the description, owner or royalty that wallets and marketplaces read",
+		Long: `Change the description, owner or royalty that wallets and marketplaces read. Without flags, it
+writes the origin's profile to the chain again, which undoes a change that was made there.`,
 		Args: cobra.ExactArgs(1), Example: "  streamgate passes set-profile 0xe7f1… --owner 0x5aAe… --royalty 5"}
 	flags := NewProfileFlags(cmd, false)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {

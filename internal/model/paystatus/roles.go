@@ -4,8 +4,9 @@ import "fmt"
 
 // The codes of the warnings about roles. Only the operator gets them: in the log, in /readyz and from doctor.
 const (
-	RolesMissing Code = "roles-missing"
-	AdminMissing Code = "admin-missing"
+	RolesMissing   Code = "roles-missing"
+	AdminMissing   Code = "admin-missing"
+	ProfileChanged Code = "profile-changed"
 )
 
 // Roles says what the paying key and the second admin may do in the deployed collections of a chain.
@@ -16,6 +17,8 @@ type Roles struct {
 	// Key has the collections in which the paying key lacks roles, and NoAdmin those to which Admin could not be added.
 	Key     Lack `json:"key,omitzero"`
 	NoAdmin Lack `json:"no_admin,omitzero"`
+	// Profile has those whose profile on the chain is not the origin's.
+	Profile Lack `json:"profile,omitzero"`
 }
 
 // Lack counts the collections in which something is missing, and names one.

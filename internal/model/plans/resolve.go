@@ -57,9 +57,17 @@ func withSale(p model.OfferPlan, s model.Sale, g model.Gate) model.OfferPlan {
 	p.Sufficient = SoldBy(s).Opens(g)
 
 	if s.IsForToken() {
-		p.Kind, p.Price = model.TokenPlan, evm.TokenAmount(s.TokenPrice.Amount, s.TokenPrice.Currency)
+		p.Kind, p.Price = model.TokenPlan, PriceOf(s)
 	} else {
-		p.Kind, p.Price = model.CoinPlan, evm.TokenAmount(s.Price, model.Currency{Symbol: paystatus.CoinOf(s.Chain), Decimals: 18})
+		p.Kind, p.Price = model.CoinPlan, PriceOf(s)
 	}
 	return p
+}
+
+// PriceOf returns the price of a sale with its currency.
+func PriceOf(s model.Sale) string {
+	if s.IsForToken() {
+		return evm.TokenAmount(s.TokenPrice.Amount, s.TokenPrice.Currency)
+	}
+	return evm.TokenAmount(s.Price, model.Currency{Symbol: paystatus.CoinOf(s.Chain), Decimals: 18})
 }

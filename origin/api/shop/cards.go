@@ -10,6 +10,7 @@ import (
 	"strconv"
 
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/cards"
 )
@@ -41,11 +42,17 @@ func (s *Handlers) connectCards(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 
-	if err := s.Cards.Connect(r.Context(), in.Key, in.Force); err != nil {
+	who := account.CallerOf(r.Context())
+	if err := s.Money.Allow(who); err != nil {
 		return err
 	}
+	if err := s.Cards.Connect(r.Context(), in.Key, who.Actor(), in.Force); err != nil {
+		return err
+	}
+
 	if a := s.Cards.Status().Account; a != nil {
-		rest.NoteDetail(r, map[string]string{"account": a.Name, "live": strconv.FormatBool(a.Live)})
+		payee, _ := s.Cards.Payee()
+		rest.NoteDetail(r, map[string]string{"account": a.Name, "live": strconv.FormatBool(a.Live), "payee": payee.Description})
 	}
 	return s.getCards(w, r)
 }
@@ -53,6 +60,9 @@ func (s *Handlers) connectCards(w http.ResponseWriter, r *http.Request) error {
 // disconnectCards answers DELETE /v1/cards?force=.
 func (s *Handlers) disconnectCards(w http.ResponseWriter, r *http.Request) error {
 	if err := s.whoPays(); err != nil {
+		return err
+	}
+	if err := s.Money.Allow(account.CallerOf(r.Context())); err != nil {
 		return err
 	}
 	if err := s.Cards.Disconnect(r.Context(), r.URL.Query().Get("force") == "true"); err != nil {

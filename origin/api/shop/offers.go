@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"net/http"
 	"net/url"
 	"slices"
@@ -16,6 +17,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/internal/net/weburl"
+	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/rest"
 )
@@ -77,8 +79,13 @@ func (s *Handlers) putOffer(w http.ResponseWriter, r *http.Request, id model.Vid
 		return err
 	}
 
-	warnings, err := s.checkSales(r.Context(), offer.Sales, s.helpsThrough(v.Gate))
+	sales, warnings, err := s.checkSales(r.Context(), offer.Sales, s.helpsThrough(v.Gate))
 	if err != nil {
+		return err
+	}
+
+	rest.NoteDetail(r, offerDetail(offer, sales))
+	if err := s.Money.NoteOffer(account.CallerOf(r.Context()), *cmp.Or(v.Offer, &model.Offer{}), offer, sales); err != nil {
 		return err
 	}
 
@@ -87,6 +94,21 @@ func (s *Handlers) putOffer(w http.ResponseWriter, r *http.Request, id model.Vid
 		return err
 	}
 	return rest.Send(w, http.StatusOK, offerAnswer{Offer: v.Offer, Warnings: warnings})
+}
+
+// offerDetail tells the audit log where an offer sends money.
+func offerDetail(o model.Offer, read []model.Sale) map[string]string {
+	var sales, payees []string
+	for _, ref := range o.Sales {
+		sales = append(sales, ref.Contract.String())
+	}
+	for _, sale := range read {
+		payees = append(payees, sale.Creator.String())
+	}
+
+	detail := map[string]string{"url": o.URL, "sales": strings.Join(sales, ","), "creators": strings.Join(payees, ",")}
+	maps.DeleteFunc(detail, func(_, value string) bool { return value == "" })
+	return detail
 }
 
 // checkOffer checks what a creator shows to refused viewers.
@@ -137,20 +159,22 @@ func (s *Handlers) salesOf(ctx context.Context, refs []model.SaleRef) ([]model.S
 
 // checkSales rejects contracts that are not sales, and warns about sales that cannot sell or do not help. Without a
 // watcher it only warns, as for gates.
-func (s *Handlers) checkSales(ctx context.Context, refs []model.SaleRef, helps func(model.Sale) bool) (out []rest.Warning, err error) {
+func (s *Handlers) checkSales(ctx context.Context, refs []model.SaleRef, helps func(model.Sale) bool) ([]model.Sale, []rest.Warning, error) {
 	if len(refs) == 0 {
-		return nil, nil
+		return nil, nil, nil
 	}
 	sales, err := s.salesOf(ctx, refs)
 	if err != nil {
-		return []rest.Warning{{Field: "/sales", Detail: "the sales were not checked because no watcher could read them (" + fault.Public(err) + ")"}}, nil
+		return nil, []rest.Warning{{Field: "/sales", Detail: "the sales were not checked because no watcher could read them (" + fault.Public(err) + ")"}}, nil
 	}
+
+	var out []rest.Warning
 	for i, ref := range refs {
 		at := fmt.Sprintf("/sales/%d", i)
 		n := slices.IndexFunc(sales, func(s model.Sale) bool { return s.SaleRef == ref })
 		switch {
 		case n < 0:
-			return nil, fault.At("origin/api/shop.checkSales", fault.Invalid, at,
+			return nil, nil, fault.At("origin/api/shop.checkSales", fault.Invalid, at,
 				"there is no sale at %s on chain %d: make one with 'streamgate contract sell'", evm.Checksum(ref.Contract), ref.Chain)
 		case !sales[n].CanMint:
 			out = append(out, rest.Warning{Field: at,
@@ -161,7 +185,7 @@ func (s *Handlers) checkSales(ctx context.Context, refs []model.SaleRef, helps f
 			out = append(out, rest.Warning{Field: at, Detail: unhelpfulSale(sales[n])})
 		}
 	}
-	return out, nil
+	return sales, out, nil
 }
 
 // getOffer answers GET /v1/videos/{video}/offer.

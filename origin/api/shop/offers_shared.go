@@ -1,12 +1,14 @@
 package shop
 
 import (
+	"maps"
 	"net/http"
 	"slices"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/plans"
+	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/rest"
 )
@@ -15,6 +17,8 @@ import (
 type offerOwner struct {
 	key  catalog.OfferOwner
 	pass model.TokenRef // zero for a series
+	// detail names it in the audit log.
+	detail map[string]string
 	// helps reports whether a sale fits it.
 	helps func(model.Sale) bool
 }
@@ -23,16 +27,17 @@ type offerOwner struct {
 func (s *Handlers) offerOwner(r *http.Request) (offerOwner, error) {
 	if r.PathValue("contract") == "" {
 		one, err := s.GetSeries(r.Context(), model.SeriesID(r.PathValue("series")))
-		return offerOwner{key: catalog.OfSeries(one.ID), helps: s.helpsThrough(one.Gate)}, err
+		return offerOwner{key: catalog.OfSeries(one.ID), detail: map[string]string{"series": string(one.ID)}, helps: s.helpsThrough(one.Gate)}, err
 	}
 
 	pass, err := s.passOf(r)
-	rest.NoteDetail(r, map[string]string{"contract": pass.Contract.String()})
+	detail := map[string]string{"contract": pass.Contract.String()}
+	rest.NoteDetail(r, detail)
 	helps := func(sale model.Sale) bool {
 		videos := s.Cluster.PassVideos(pass)
 		return len(videos) == 0 || slices.ContainsFunc(videos, func(v PassVideo) bool { return s.helpsThrough(v.Gate)(sale) })
 	}
-	return offerOwner{key: catalog.OfPass(pass), pass: pass, helps: helps}, err
+	return offerOwner{key: catalog.OfPass(pass), pass: pass, detail: detail, helps: helps}, err
 }
 
 // getSharedOffer answers GET /v1/series/{series}/offer and GET /v1/passes/{contract}/offer?chain=.
@@ -85,7 +90,8 @@ func (s *Handlers) patchSharedOffer(w http.ResponseWriter, r *http.Request, owne
 		}
 	}
 
-	next := s.Offers.SharedOffer(owner.key)
+	was := s.Offers.SharedOffer(owner.key)
+	next := was
 	edit(&next)
 	if next.URL == "" && next.Words != "" {
 		return fault.At("origin/api/shop.patchSharedOffer", fault.Invalid, "/words", "words requires a url")
@@ -94,8 +100,15 @@ func (s *Handlers) patchSharedOffer(w http.ResponseWriter, r *http.Request, owne
 		return err
 	}
 
-	warnings, err := s.checkSales(r.Context(), given.Sales, owner.helps)
+	sales, warnings, err := s.checkSales(r.Context(), given.Sales, owner.helps)
 	if err != nil {
+		return err
+	}
+
+	detail := offerDetail(next, sales)
+	maps.Copy(detail, owner.detail)
+	rest.NoteDetail(r, detail)
+	if err := s.Money.NoteOffer(account.CallerOf(r.Context()), was, next, sales); err != nil {
 		return err
 	}
 

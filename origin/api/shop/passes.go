@@ -104,7 +104,8 @@ func (s *Handlers) createPasses(w http.ResponseWriter, r *http.Request) error {
 	}
 
 	c, err := s.Passes.Collections.Create(passes.NewCollection{Name: in.Name, Symbol: in.Symbol, Supply: in.Supply, Chain: in.Chain,
-		Lasts: in.Lasts, Profile: profile, By: account.CallerOf(r.Context()).Actor(), Key: r.Header.Get("Idempotency-Key")})
+		Lasts: in.Lasts, Profile: profile, By: account.CallerOf(r.Context()).Actor(), Key: r.Header.Get("Idempotency-Key"),
+		Approve: s.profileApproval(r)})
 	if err == nil && byMail {
 		c, err = s.Passes.Collections.SetRecovery(c.Contract, true)
 	}
@@ -112,7 +113,7 @@ func (s *Handlers) createPasses(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 
-	rest.NoteDetail(r, map[string]string{"contract": c.Contract.String()})
+	noteProfile(r, c.Contract, profile)
 	return rest.Send(w, http.StatusAccepted, s.collectionOf(c))
 }
 

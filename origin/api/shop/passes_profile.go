@@ -7,10 +7,12 @@ import (
 	"image/png"
 	"net/http"
 	"slices"
+	"strconv"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
@@ -34,12 +36,23 @@ func (s *Handlers) setPassProfile(w http.ResponseWriter, r *http.Request, contra
 		return err
 	}
 
-	notePass(r, contract, "owner", profile.Owner.String())
-	c, err := s.Passes.Collections.SetProfile(contract, profile)
+	noteProfile(r, contract, profile)
+	c, err := s.Passes.Collections.SetProfile(contract, profile, s.profileApproval(r))
 	if err != nil {
 		return err
 	}
 	return rest.Send(w, http.StatusAccepted, s.collectionOf(c))
+}
+
+func (s *Handlers) profileApproval(r *http.Request) passes.ProfileApproval {
+	return func(pass model.Address, was, next passes.Profile) error {
+		return s.Money.NoteProfile(account.CallerOf(r.Context()), pass, was, next)
+	}
+}
+
+// noteProfile tells the audit log who gets the royalty of a pass.
+func noteProfile(r *http.Request, contract model.Address, p passes.Profile) {
+	rest.NoteDetail(r, map[string]string{"contract": contract.String(), "owner": p.Owner.String(), "royalty_bps": strconv.Itoa(p.RoyaltyBps)})
 }
 
 // setPassPicture stores or removes a picture, and tells the wallets that show it.

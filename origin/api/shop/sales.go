@@ -10,6 +10,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/internal/model/plans"
+	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/passes"
@@ -173,8 +174,9 @@ func (s *Handlers) sellPasses(w http.ResponseWriter, r *http.Request, c passes.C
 		return err
 	}
 
+	approve := func(ref model.SaleRef) error { return s.Money.NoteSale(account.CallerOf(r.Context()), ref, terms) }
 	made, data, err := s.Passes.Sales.Sell(r.Context(), c.Contract,
-		passes.NewSale{Terms: terms, ByCreator: in.ByWallet, Key: saleKey(r)})
+		passes.NewSale{Terms: terms, ByCreator: in.ByWallet, Key: saleKey(r), Approve: approve})
 	if err != nil {
 		return err
 	}
@@ -207,7 +209,7 @@ func (s *Handlers) endPassSale(w http.ResponseWriter, r *http.Request, c passes.
 		return err
 	}
 
-	if err := s.withdraw(r.Context(), refOf(c), model.SaleRef{Chain: c.Chain, Contract: at}); err != nil {
+	if err := s.Money.Withdraw(r.Context(), model.SaleRef{Chain: c.Chain, Contract: at}); err != nil {
 		return err
 	}
 	return rest.Send(w, http.StatusAccepted, struct{}{})

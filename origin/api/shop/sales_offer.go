@@ -11,6 +11,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/internal/model/plans"
+	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/rest"
 )
@@ -31,6 +32,11 @@ func (s *Handlers) offerPassSale(w http.ResponseWriter, r *http.Request, pass mo
 	}
 	if len(sales) == 0 || sales[0].Pass != pass.Contract {
 		return fault.New("origin/api/shop.offerPassSale", fault.NotFound, "no sale of this pass is at %s", evm.Checksum(at))
+	}
+
+	rest.NoteDetail(r, map[string]string{"contract": pass.Contract.String(), "sale": at.String(), "creator": sales[0].Creator.String()})
+	if err := s.Money.NoteOffer(account.CallerOf(r.Context()), model.Offer{}, model.Offer{Sales: []model.SaleRef{ref}}, sales); err != nil {
+		return err
 	}
 
 	before := s.countLacking(pass, sales[0])
@@ -82,29 +88,4 @@ func (s *Handlers) addToPassOffer(ctx context.Context, pass model.TokenRef, sale
 			o.Sales = append(o.Sales, sale)
 		}
 	})
-}
-
-// withdraw removes a sale from the offer of its pass, and from those of its videos, into which release 0.5 copied it.
-func (s *Handlers) withdraw(ctx context.Context, pass model.TokenRef, sale model.SaleRef) error {
-	remove := func(o *model.Offer) {
-		o.Sales = slices.DeleteFunc(slices.Clone(o.Sales), func(ref model.SaleRef) bool { return ref == sale })
-	}
-	if _, err := s.Offers.EditOffer(ctx, catalog.OfPass(pass), remove); err != nil {
-		return err
-	}
-
-	for _, v := range s.Cluster.PassVideos(pass) {
-		if !slices.Contains(v.Stored.Sales, sale) {
-			continue
-		}
-		offer := &v.Stored
-		remove(offer)
-		if offer.IsZero() {
-			offer = nil
-		}
-		if _, err := s.Videos.SetOffer(ctx, v.ID, offer); err != nil && fault.KindOf(err) != fault.NotFound {
-			return err
-		}
-	}
-	return nil
 }

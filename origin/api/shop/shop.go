@@ -18,6 +18,7 @@ import (
 	"github.com/streamgate/streamgate/origin/shop/customers"
 	"github.com/streamgate/streamgate/origin/shop/label"
 	"github.com/streamgate/streamgate/origin/shop/mail"
+	"github.com/streamgate/streamgate/origin/shop/moneygrant"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
@@ -79,6 +80,7 @@ type Handlers struct {
 	Mail      *mail.Outbox    // nil if the operator has set no server
 	Labels    *label.Store
 	Customers *customers.Directory
+	Money     *moneygrant.Registry
 	Accounts  *account.Accounts
 	Cluster   Cluster
 	Offers    Offers

@@ -25,6 +25,7 @@ type Account struct {
 	// NoWebhook says why Stripe sends no events, so that only the poll finds them.
 	NoWebhook string `json:"webhook_problem,omitempty"`
 	PortalURL string `json:"portal_url,omitempty"` // empty until the first membership is on sale
+	Paused    bool   `json:"paused,omitempty"`     // it was revoked, and no owner has confirmed it since
 }
 
 type account struct {
@@ -33,8 +34,11 @@ type account struct {
 	SealedWebhookSecret []byte    `json:"sealed_webhook_secret"`
 	WebhookID           string    `json:"webhook_id,omitempty"`  // release 0.5 does not store it
 	PolledUntil         time.Time `json:"polled_until,omitzero"` // by Stripe's clock
+	StripeID            string    `json:"stripe_id,omitempty"`
+	By                  string    `json:"connected_by,omitempty"`
 
 	api           *stripe.Client
+	keyEnd        string
 	webhookSecret string
 	isChecked     bool // this process has found its key and its webhook in order
 }
@@ -53,6 +57,7 @@ func (s *Service) openAccount(row []byte) (*account, error) {
 	}
 	secret, err := s.cfg.Secrets.Open(a.SealedWebhookSecret, aboutWebhook)
 	a.api, a.webhookSecret = stripe.New(s.cfg.APIURL, string(key), s.cfg.Transport), string(secret)
+	a.keyEnd = endOfKey(string(key))
 	return &a, err
 }
 
@@ -93,7 +98,7 @@ func (s *Service) checkMode(live bool, chain model.ChainID) error {
 
 // Connect checks a key, registers the webhook, and makes it the account that gets the money. Unless force is set, it
 // refuses to leave an account that members are still paying.
-func (s *Service) Connect(ctx context.Context, key string, force bool) error {
+func (s *Service) Connect(ctx context.Context, key, by string, force bool) error {
 	const op = "origin/shop/cards.Connect"
 	key = strings.TrimSpace(key)
 	live, err := stripe.CheckKey(key)
@@ -106,6 +111,7 @@ func (s *Service) Connect(ctx context.Context, key string, force bool) error {
 		return fault.New(op, fault.Conflict, "buyers cannot return from Stripe until the operator sets origin.public_url")
 	}
 	next := account{Account: Account{Live: live, ConnectedAt: time.Now().UTC().Truncate(time.Second)}, api: stripe.New(s.cfg.APIURL, key, s.cfg.Transport)}
+	next.By, next.keyEnd = by, endOfKey(key)
 	if err := next.api.CheckPermissions(ctx); err != nil {
 		return fault.Wrap(op, err)
 	}
@@ -118,8 +124,9 @@ func (s *Service) Connect(ctx context.Context, key string, force bool) error {
 			return fault.Wrap(op, err)
 		}
 	}
-	if name, currency, err := next.api.Account(ctx); err == nil { // they are only shown
-		next.Name, next.Currency = name, currency
+	if about, err := next.api.Account(ctx); err == nil { // it is only shown
+		next.Name, next.Currency = about.Name, about.Currency
+		next.StripeID = about.ID
 	}
 
 	s.replaceWebhook(ctx, &next)

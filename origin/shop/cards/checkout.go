@@ -54,6 +54,9 @@ func isSoldOut(err error) bool { return err != nil && fault.ProblemOf(err).Field
 func (s *Service) forSale(contract model.Address) (passes.Collection, error) {
 	a, notConnected := s.connected()
 	c, err := s.cfg.Passes.Checkouts.ForSale(contract)
+	if a.Paused {
+		return c, fault.New("origin/shop/cards", fault.Conflict, whileUnconfirmed)
+	}
 	return c, cmp.Or(notConnected, err, s.checkMode(a.Live, c.Chain))
 }
 

@@ -9,7 +9,8 @@ import (
 	"github.com/streamgate/streamgate/origin/shop/due"
 )
 
-// withdrawalCheck is how long a checkout can still be paid after its pass has lost its last video.
+// withdrawalCheck is how long a checkout can still be paid after its pass has lost its last video, or its account was
+// revoked.
 const withdrawalCheck = 3 * time.Second
 
 // CloseWithdrawn closes the open checkouts of prices that must not be paid any more, until ctx ends. Otherwise a buyer
@@ -17,9 +18,11 @@ const withdrawalCheck = 3 * time.Second
 func (s *Service) CloseWithdrawn(ctx context.Context, isWithdrawn func(model.OfferPlan) bool) error {
 	due.Repeat(ctx, due.Backoff{Min: withdrawalCheck, Max: withdrawalCheck}, nil, func(ctx context.Context) error {
 		var failed error
+		payee, _ := s.Payee()
 		for sale, orders := range s.unpaidBySale() {
 			price, err := s.Plan(sale)
-			if err == nil && isWithdrawn(price) { // a restored origin may not know the sale
+			isOver := err == nil && isWithdrawn(price) // a restored origin may not know the sale
+			if isOver || payee.Paused {
 				failed = errors.Join(failed, s.closeCheckouts(ctx, orders))
 			}
 		}

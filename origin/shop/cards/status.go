@@ -85,6 +85,9 @@ func (s *Service) isUnread() bool {
 // listProblems needs s.mu.
 func (s *Service) listProblems() []string {
 	all := slices.Compact(slices.Sorted(maps.Values(s.problems)))
+	if s.account.Paused {
+		all = slices.Insert(all, 0, whileUnconfirmed)
+	}
 	if len(s.orders) >= maxOrders*8/10 {
 		all = append(all, fmt.Sprintf("this origin has %d orders by card, and stops selling at %d: sell further passes from another", len(s.orders), maxOrders))
 	}

@@ -37,6 +37,7 @@ type NewCollection struct {
 	Lasts        int64  // how many seconds a pass is valid; 0 for ever
 	Chain        model.ChainID
 	Profile      Profile
+	Approve      ProfileApproval
 	By           string // who asked
 	Key          string // the request's idempotency key, if it has one
 }
@@ -99,6 +100,10 @@ func (s Collections) Create(n NewCollection) (Collection, error) {
 	}
 	if len(s.collections) >= maxCollections {
 		return Collection{}, fault.New(op, fault.TooMany, "the limit of %d collections is reached", maxCollections)
+	}
+
+	if err := n.Approve.ask(c.Contract, Profile{}, wanted); err != nil {
+		return Collection{}, err
 	}
 
 	var records []record
@@ -221,6 +226,9 @@ func (c *collection) summary() Collection {
 	out.HasSales = len(c.sales) > 0
 	if c.profile != nil {
 		status := c.profile.ProfileStatus
+		if changes := c.profileChanges(); changes != "" && status.State == Done {
+			status.State, status.Detail = Failed, "it was changed outside this origin, and has "+changes+": save the profile again to restore it"
+		}
 		out.Profile = &status
 	}
 	return out

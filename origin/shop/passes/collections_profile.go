@@ -1,7 +1,10 @@
 package passes
 
 import (
+	"cmp"
 	"encoding/hex"
+	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode"
@@ -9,6 +12,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/internal/storage/compat"
 )
 
@@ -40,6 +44,7 @@ type profile struct {
 	ProfileStatus
 	Version   int    `json:"version,omitempty"`    // counts the changes, also those of the picture
 	FirstPage string `json:"first_page,omitempty"` // the URL in the creation code
+	LastPage  string `json:"last_page,omitempty"`  // and in the last change; release 0.5 does not store it
 }
 
 func (profile) key() []byte { return []byte{profileRow} }
@@ -105,6 +110,37 @@ func (p Profile) onChain(page string, version int) model.PassProfile {
 	return out
 }
 
+// changesIn names what somebody else has changed on the chain; empty for nothing. It repeats none of their text. page
+// is today's, and the origin may have had another address when it wrote the profile.
+func (p profile) changesIn(found model.PassProfile, page string) string {
+	var changes []string
+	if found.Owner != p.Owner || int(found.RoyaltyBps) != p.RoyaltyBps {
+		owner := "no owner"
+		if !found.Owner.IsZero() {
+			owner = "the owner " + evm.Checksum(found.Owner)
+		}
+		changes = append(changes, fmt.Sprintf("%s, a royalty of %g %%", owner, float64(found.RoyaltyBps)/100))
+	}
+	if found.Description != p.Description {
+		changes = append(changes, "another description")
+	}
+
+	isOurPage := slices.Contains([]string{page, p.FirstPage, cmp.Or(p.LastPage, page)}, found.Link)
+	picture, _, _ := strings.Cut(found.Image, "?v=")
+	if !isOurPage || picture != p.onChain(found.Link, 0).Image {
+		changes = append(changes, "another link or picture")
+	}
+	return strings.Join(changes, ", ")
+}
+
+// profileChanges is what the last check has found, unless the profile was set again since. Needs s.mu.
+func (c *collection) profileChanges() string {
+	if c.profile == nil || *c.profile != c.roles.comparedWith {
+		return ""
+	}
+	return c.roles.profileChanges
+}
+
 // ByPage returns the collection whose metadata has a page id; NotFound if there is none.
 func (s Collections) ByPage(id string) (model.TokenRef, error) {
 	if ref, ok := s.pages.Load(id); ok {
@@ -113,9 +149,19 @@ func (s Collections) ByPage(id string) (model.TokenRef, error) {
 	return model.TokenRef{}, fault.New("origin/shop/passes.ByPage", fault.NotFound, "this origin has no such pass")
 }
 
+// ProfileApproval can refuse a profile just before it is stored. It must not call the Service. nil approves all.
+type ProfileApproval func(pass model.Address, was, next Profile) error
+
+func (a ProfileApproval) ask(pass model.Address, was, next Profile) error {
+	if a == nil {
+		return nil
+	}
+	return a(pass, was, next)
+}
+
 // SetProfile changes the profile of a collection, and begins to write it to the chain. That is also done for an
-// unchanged profile, which retries a failure and has wallets read a new picture.
-func (s Collections) SetProfile(contract model.Address, p Profile) (Collection, error) {
+// unchanged profile, which retries a failure, undoes a change on the chain, and has wallets read a new picture.
+func (s Collections) SetProfile(contract model.Address, p Profile, approve ProfileApproval) (Collection, error) {
 	const op = "origin/shop/passes.SetProfile"
 	p, err := s.checkProfile(p)
 	if err != nil {
@@ -130,8 +176,23 @@ func (s Collections) SetProfile(contract model.Address, p Profile) (Collection, 
 	if c.profile == nil {
 		return Collection{}, fault.New(op, fault.Conflict, "this pass was made before release 0.5, and has only a name on the chain")
 	}
+	if err := approve.ask(contract, c.profile.Profile, p); err != nil {
+		return Collection{}, err
+	}
+
 	err = s.rewriteProfile(c, p)
 	return c.summary(), fault.Wrap(op, err)
+}
+
+// RemoveOwner begins to remove the owner of a collection and its royalty, unless it has another by now.
+func (s Collections) RemoveOwner(contract, owner model.Address) error {
+	_, err := s.summaryAfter(contract, func(c *collection) error {
+		if c.profile == nil || c.profile.Owner != owner {
+			return nil
+		}
+		return s.rewriteProfile(c, Profile{Description: c.profile.Description})
+	})
+	return err
 }
 
 // PictureChanged has wallets read the picture of a collection again. It ignores contracts without a profile.

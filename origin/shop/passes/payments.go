@@ -152,6 +152,9 @@ func (s Payments) Roles(chain model.ChainID) (out paystatus.Roles) {
 		}
 
 		out.Read++
+		if changes := c.profileChanges(); changes != "" {
+			out.Profile.Add(evm.Checksum(c.Contract), changes)
+		}
 		if len(c.roles.KeyLacks) > 0 {
 			out.Key.Add(evm.Checksum(c.Contract), strings.Join(c.roles.KeyLacks, ", "))
 		}

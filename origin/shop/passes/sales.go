@@ -78,6 +78,8 @@ type NewSale struct {
 	Terms
 	ByCreator bool
 	Key       string // the caller and its idempotency key; empty without a key
+	// Approve can refuse the sale just before it is stored. It may be nil, and must not call the Service.
+	Approve func(model.SaleRef) error
 }
 
 // Sell reserves passes for a sale, and begins to deploy it and to let it mint. It makes every check first. A retry
@@ -115,11 +117,22 @@ func (s Sales) Sell(ctx context.Context, contract model.Address, n NewSale) (Sal
 		err = fault.New(op, fault.Conflict, "a collection can have %d sales: create another", maxSales)
 	default:
 		made.Contract = c.payer.AddressOf(made.Salt, code)
-		if err = c.room("/number", int(n.Number)); err == nil {
-			err = s.commit(c, made)
-		}
+		err = s.add(c, made, n.Approve)
 	}
 	return made.Sale, slices.Concat(made.Salt[:], code), fault.Wrap(op, err)
+}
+
+// add needs s.mu.
+func (s Sales) add(c *collection, made *sale, approve func(model.SaleRef) error) error {
+	if err := c.room("/number", int(made.Number)); err != nil {
+		return err
+	}
+	if approve != nil {
+		if err := approve(model.SaleRef{Chain: c.Chain, Contract: made.Contract}); err != nil {
+			return err
+		}
+	}
+	return s.commit(c, made)
 }
 
 // saleFor returns the sale that an earlier try of a request made, or a new one.

@@ -93,6 +93,10 @@ func (s worker) writeProfile(ctx context.Context, c *collection) due.Result {
 	}
 	next := was
 	next.State, next.Detail = w.after("profile", was.Detail, model.Outcome{}, err)
+	if next.State == Done {
+		next.LastPage = s.pageOf(c)
+	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if *c.profile != was || w.outdated() {

@@ -28,6 +28,10 @@ type roleState struct {
 	model.PassRoles
 	readAt     time.Time // zero before the first read
 	grantError string    // why the second admin could not be added; empty if that has not failed
+
+	// The profile is read with the roles, because whoever has the key can change both.
+	comparedWith   profile
+	profileChanges string
 }
 
 // isDue reports whether the roles should be read.
@@ -66,9 +70,10 @@ func (s worker) roleTasks(chain model.ChainID) (out []task) {
 	return out
 }
 
-// checkRoles reads the roles of some collections.
+// checkRoles reads the roles and the profiles of some collections.
 func (s worker) checkRoles(ctx context.Context, chain model.ChainID, unread map[model.Address]*collection) due.Result {
 	outcome := due.Advanced
+	settled := s.settledProfiles(unread)
 	for some := range slices.Chunk(slices.Collect(maps.Keys(unread)), rolesPerRead) {
 		found, err := s.cfg.Payers[chain].Roles(ctx, s.cfg.Admin, some...)
 		if err != nil {
@@ -80,12 +85,42 @@ func (s worker) checkRoles(ctx context.Context, chain model.ChainID, unread map[
 			if answered {
 				s.noteRoles(unread[contract], roles)
 			}
+			if wanted, isSettled := settled[contract]; isSettled && roles.Profile != nil {
+				s.noteProfile(unread[contract], wanted, *roles.Profile)
+			}
 			if !answered || len(roles.KeyLacks) > 0 {
 				outcome = due.Idle
 			}
 		}
 	}
 	return outcome
+}
+
+// settledProfiles returns the profiles for which no transaction is under way.
+func (s worker) settledProfiles(of map[model.Address]*collection) map[model.Address]profile {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+
+	out := map[model.Address]profile{}
+	for contract, c := range of {
+		if c.profile != nil && !c.profile.State.open() {
+			out[contract] = *c.profile
+		}
+	}
+	return out
+}
+
+// noteProfile does not write the profile back, because a thief could make the key pay for that again and again.
+func (s worker) noteProfile(c *collection, wanted profile, found model.PassProfile) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+
+	before := c.profileChanges()
+	c.roles.comparedWith, c.roles.profileChanges = wanted, wanted.changesIn(found, s.pageOf(c))
+	if now := c.profileChanges(); now != "" && now != before {
+		s.cfg.Log.Error("profile changed on the chain", zap.Stringer("contract", c.Contract), zap.Uint64("chain", uint64(c.Chain)),
+			zap.String("found", now))
+	}
 }
 
 // noteRoles takes in the roles of a collection, and logs a change of the key's.

@@ -141,7 +141,7 @@ func (s Rules) CheckLinks(more int) []paystatus.Warning {
 			paystatus.Count(links, "unused link"), paystatus.Money(cost, s.Chain), strings.Join(limits, ", and "))}}
 }
 
-// CheckRoles warns of roles that the paying key or the second admin lacks.
+// CheckRoles warns of roles that the paying key or the second admin lacks, and of profiles that another admin has set.
 func (s Rules) CheckRoles() (out []paystatus.Warning) {
 	r := s.Roles
 	if r.Key.Collections > 0 {
@@ -150,6 +150,13 @@ func (s Rules) CheckRoles() (out []paystatus.Warning) {
 			Fix: fmt.Sprintf("run streamgate contract add-key %s with the earlier key or the second admin "+
 				"(docs/runbooks/change-paying-key.md)", s.Account)})
 	}
+	if r.Profile.Collections > 0 {
+		out = append(out, paystatus.Warning{Code: paystatus.ProfileChanged, Urgent: true,
+			Says: fmt.Sprintf("the chain has another profile than the origin for %s", r.Profile),
+			Fix: "unless you changed it, treat the paying key as stolen (docs/runbooks/change-paying-key.md); " +
+				"then run streamgate passes set-profile " + r.Profile.Contract})
+	}
+
 	switch {
 	case r.Admin == "":
 	case strings.EqualFold(r.Admin, s.Account):

@@ -75,7 +75,7 @@ func (r *runbook) shell(ctx context.Context, command string) (stdout string, err
 	cmd := exec.CommandContext(ctx, "sh", "-ec", `streamgate() { "$BINARY" "$@"; }; `+command)
 	cmd.Dir = r.cluster.Data
 	cmd.Env = append(r.cluster.CLI().Env, "PATH="+os.Getenv("PATH"), "BINARY="+r.cluster.Bin,
-		"RPC="+r.chain.URL(), "OLD_ADDRESS="+r.old.address.Hex())
+		"RPC="+r.chain.URL(), "OLD_ADDRESS="+r.old.address.Hex(), "PASS="+r.pass)
 	var stderr strings.Builder
 	cmd.Stderr = &stderr
 	out, err := cmd.Output()

@@ -25,6 +25,7 @@ export type Name =
   | 'clipVideo'
   | 'commitRollout'
   | 'compareGate'
+  | 'confirmGrant'
   | 'connectCards'
   | 'countGate'
   | 'countLoss'

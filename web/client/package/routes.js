@@ -13,6 +13,7 @@ export const routes = {
   clipVideo: {"method":"POST","path":"/v1/videos/{video}:clip","once":true},
   commitRollout: {"method":"POST","path":"/v1/rollouts/{rollout}:commit","once":true},
   compareGate: {"method":"POST","path":"/v1/gates:compare","harmless":true},
+  confirmGrant: {"method":"POST","path":"/v1/grants/{kind}/{grant}:confirm","once":true},
   connectCards: {"method":"PUT","path":"/v1/cards"},
   countGate: {"method":"POST","path":"/v1/gates:count","harmless":true},
   countLoss: {"method":"POST","path":"/v1/videos:countLoss"},

@@ -949,7 +949,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * List what gives access
+         * List what gives access or directs money
          * @description The list has the kinds that the caller's scopes cover. With created_by, it shows what a removal will affect, and afterwards what remains.
          */
         get: operations["listGrants"];
@@ -973,9 +973,29 @@ export interface paths {
         post?: never;
         /**
          * End one grant
-         * @description It needs the write scope of the kind. Members and nodes are removed with their own calls.
+         * @description It needs the write scope of the kind. Members and nodes are removed with their own calls. A Stripe account stays connected, with its checkouts paused.
          */
         delete: operations["endGrant"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/grants/{kind}/{grant}:confirm": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Keep a grant that directs money
+         * @description The caller becomes its creator, so revoking what its earlier creator made spares it. A paused Stripe account resumes its checkouts. Restricted keys get 403.
+         */
+        post: operations["confirmGrant"];
+        delete?: never;
         options?: never;
         head?: never;
         patch?: never;
@@ -991,7 +1011,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * End everything that a member or key made, including keys and webhooks
+         * End everything that a member or key made, including keys, webhooks and what directs money
          * @description Members, nodes, linked wallets and the calling key stay, as do kinds for which the caller lacks the write scope.
          */
         post: operations["revokeGrants"];
@@ -4104,6 +4124,8 @@ export interface components {
             webhook_problem?: string;
             /** @description Where members cancel, or change their cards. */
             portal_url?: string;
+            /** @description Its grant was revoked. There are no checkouts until an owner confirms it, or connects a key. */
+            paused?: boolean;
         };
         /** @description A price of a pass. */
         CardSale: {
@@ -5224,10 +5246,10 @@ export interface components {
                 name?: string;
             }[];
         };
-        /** @description Something that gives access. */
+        /** @description Something that gives access or directs money. */
         Grant: {
             /** @enum {string} */
-            kind: "claim_link" | "invitation" | "key" | "login_link" | "member" | "node" | "node_invitation" | "preview" | "recovered_passkey" | "recovery_link" | "stream_key" | "studio_session" | "upload_link" | "viewer_link" | "viewer_session" | "webhook";
+            kind: "claim_link" | "invitation" | "key" | "login_link" | "member" | "node" | "node_invitation" | "offer_link" | "preview" | "recovered_passkey" | "recovery_link" | "royalty" | "sale" | "stream_key" | "stripe_account" | "studio_session" | "upload_link" | "viewer_link" | "viewer_session" | "webhook";
             id: string;
             /** @description A name or title, a webhook's URL, a node's roles, or a viewer's external_id. */
             name?: string;
@@ -5251,6 +5273,10 @@ export interface components {
              * @enum {string}
              */
             creator_status?: "ended" | "restricted";
+            /** @description Where the money goes: the wallet of a sale or a royalty, the URL of an offer_link, or a Stripe account. Missing for a sale that was made elsewhere and was not read when it was offered. */
+            payee?: string;
+            /** @description As in StripeAccount. */
+            paused?: boolean;
         };
         /** @description A page of grants, sorted by kind and id. */
         ListGrantsResponse: {
@@ -9239,6 +9265,33 @@ export interface operations {
         requestBody?: never;
         responses: {
             /** @description The grant no longer works. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    confirmGrant: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description sale, royalty, offer_link or stripe_account. */
+                kind: string;
+                /** @description Id of the grant. */
+                grant: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The grant is now the caller's. */
             204: {
                 headers: {
                     [name: string]: unknown;

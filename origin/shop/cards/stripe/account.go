@@ -74,8 +74,14 @@ func (c *Client) CheckPermissions(ctx context.Context) error {
 	return nil
 }
 
-// Account returns the name and the currency of the key's account.
-func (c *Client) Account(ctx context.Context) (name, currency string, err error) {
+// Account describes the account of a key.
+type Account struct {
+	ID, Name string
+	Currency string // of its payouts
+}
+
+// Account needs a permission that the key may lack.
+func (c *Client) Account(ctx context.Context) (Account, error) {
 	var out struct {
 		Object
 		Currency string `json:"default_currency"`
@@ -83,8 +89,8 @@ func (c *Client) Account(ctx context.Context) (name, currency string, err error)
 			Name string `json:"name"`
 		} `json:"business_profile"`
 	}
-	err = c.call(ctx, http.MethodGet, "/v1/account", nil, &out)
-	return cmp.Or(out.Profile.Name, out.ID), strings.ToUpper(out.Currency), err
+	err := c.call(ctx, http.MethodGet, "/v1/account", nil, &out)
+	return Account{ID: out.ID, Name: cmp.Or(out.Profile.Name, out.ID), Currency: strings.ToUpper(out.Currency)}, err
 }
 
 // AddPortal sets up a portal in which members cancel and change their cards, and returns the URL of its login page.

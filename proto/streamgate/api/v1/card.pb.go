@@ -128,7 +128,9 @@ type StripeAccount struct {
 	// Why the webhook could not be registered. Only the poll then finds payments, refunds and disputes.
 	WebhookProblem *string `protobuf:"bytes,5,opt,name=webhook_problem,json=webhookProblem,proto3,oneof" json:"webhook_problem,omitempty"`
 	// Where members cancel, or change their cards.
-	PortalUrl     *string `protobuf:"bytes,6,opt,name=portal_url,json=portalUrl,proto3,oneof" json:"portal_url,omitempty"`
+	PortalUrl *string `protobuf:"bytes,6,opt,name=portal_url,json=portalUrl,proto3,oneof" json:"portal_url,omitempty"`
+	// Its grant was revoked. There are no checkouts until an owner confirms it, or connects a key.
+	Paused        *bool `protobuf:"varint,7,opt,name=paused,proto3,oneof" json:"paused,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -203,6 +205,13 @@ func (x *StripeAccount) GetPortalUrl() string {
 		return *x.PortalUrl
 	}
 	return ""
+}
+
+func (x *StripeAccount) GetPaused() bool {
+	if x != nil && x.Paused != nil {
+		return *x.Paused
+	}
+	return false
 }
 
 // A price of a pass.
@@ -1575,7 +1584,7 @@ const file_streamgate_api_v1_card_proto_rawDesc = "" +
 	"\b_problemB\v\n" +
 	"\t_stand_inB\f\n" +
 	"\n" +
-	"_attention\"\xa7\x02\n" +
+	"_attention\"\xcf\x02\n" +
 	"\rStripeAccount\x12\x17\n" +
 	"\x04name\x18\x01 \x01(\tH\x00R\x04name\x88\x01\x01\x12\x1f\n" +
 	"\bcurrency\x18\x02 \x01(\tH\x01R\bcurrency\x88\x01\x01\x12\x12\n" +
@@ -1583,11 +1592,13 @@ const file_streamgate_api_v1_card_proto_rawDesc = "" +
 	"\fconnected_at\x18\x04 \x01(\v2\x1a.google.protobuf.TimestampR\vconnectedAt\x12,\n" +
 	"\x0fwebhook_problem\x18\x05 \x01(\tH\x02R\x0ewebhookProblem\x88\x01\x01\x12\"\n" +
 	"\n" +
-	"portal_url\x18\x06 \x01(\tH\x03R\tportalUrl\x88\x01\x01B\a\n" +
+	"portal_url\x18\x06 \x01(\tH\x03R\tportalUrl\x88\x01\x01\x12\x1b\n" +
+	"\x06paused\x18\a \x01(\bH\x04R\x06paused\x88\x01\x01B\a\n" +
 	"\x05_nameB\v\n" +
 	"\t_currencyB\x12\n" +
 	"\x10_webhook_problemB\r\n" +
-	"\v_portal_url\"\xc2\x04\n" +
+	"\v_portal_urlB\t\n" +
+	"\a_paused\"\xc2\x04\n" +
 	"\bCardSale\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12)\n" +
 	"\bcontract\x18\x02 \x01(\tB\r\x8a\xe7\x18\t\n" +

@@ -25,7 +25,7 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
-// Something that gives access.
+// Something that gives access or directs money.
 type Grant struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Kind  string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
@@ -45,6 +45,11 @@ type Grant struct {
 	CreatorName *string `protobuf:"bytes,10,opt,name=creator_name,json=creatorName,proto3,oneof" json:"creator_name,omitempty"`
 	// Set if that member or key has lost access, or is a restricted key. Only in lists, for callers with people:read.
 	CreatorStatus *string `protobuf:"bytes,11,opt,name=creator_status,json=creatorStatus,proto3,oneof" json:"creator_status,omitempty"`
+	// Where the money goes: the wallet of a sale or a royalty, the URL of an offer_link, or a Stripe account. Missing for a
+	// sale that was made elsewhere and was not read when it was offered.
+	Payee *string `protobuf:"bytes,12,opt,name=payee,proto3,oneof" json:"payee,omitempty"`
+	// As in StripeAccount.
+	Paused        *bool `protobuf:"varint,13,opt,name=paused,proto3,oneof" json:"paused,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -154,6 +159,20 @@ func (x *Grant) GetCreatorStatus() string {
 		return *x.CreatorStatus
 	}
 	return ""
+}
+
+func (x *Grant) GetPayee() string {
+	if x != nil && x.Payee != nil {
+		return *x.Payee
+	}
+	return ""
+}
+
+func (x *Grant) GetPaused() bool {
+	if x != nil && x.Paused != nil {
+		return *x.Paused
+	}
+	return false
 }
 
 type ListGrantsRequest struct {
@@ -341,6 +360,60 @@ func (x *EndGrantRequest) GetGrant() string {
 	return ""
 }
 
+type ConfirmGrantRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// sale, royalty, offer_link or stripe_account.
+	Kind string `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
+	// Id of the grant.
+	Grant         string `protobuf:"bytes,2,opt,name=grant,proto3" json:"grant,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ConfirmGrantRequest) Reset() {
+	*x = ConfirmGrantRequest{}
+	mi := &file_streamgate_api_v1_grant_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ConfirmGrantRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ConfirmGrantRequest) ProtoMessage() {}
+
+func (x *ConfirmGrantRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_grant_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ConfirmGrantRequest.ProtoReflect.Descriptor instead.
+func (*ConfirmGrantRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_grant_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *ConfirmGrantRequest) GetKind() string {
+	if x != nil {
+		return x.Kind
+	}
+	return ""
+}
+
+func (x *ConfirmGrantRequest) GetGrant() string {
+	if x != nil {
+		return x.Grant
+	}
+	return ""
+}
+
 type RevokeGrantsRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// member:ID or key:ID, also of one that was removed, or admin.
@@ -351,7 +424,7 @@ type RevokeGrantsRequest struct {
 
 func (x *RevokeGrantsRequest) Reset() {
 	*x = RevokeGrantsRequest{}
-	mi := &file_streamgate_api_v1_grant_proto_msgTypes[4]
+	mi := &file_streamgate_api_v1_grant_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -363,7 +436,7 @@ func (x *RevokeGrantsRequest) String() string {
 func (*RevokeGrantsRequest) ProtoMessage() {}
 
 func (x *RevokeGrantsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_grant_proto_msgTypes[4]
+	mi := &file_streamgate_api_v1_grant_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -376,7 +449,7 @@ func (x *RevokeGrantsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeGrantsRequest.ProtoReflect.Descriptor instead.
 func (*RevokeGrantsRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_grant_proto_rawDescGZIP(), []int{4}
+	return file_streamgate_api_v1_grant_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *RevokeGrantsRequest) GetCreatedBy() string {
@@ -398,7 +471,7 @@ type RevokeGrantsResponse struct {
 
 func (x *RevokeGrantsResponse) Reset() {
 	*x = RevokeGrantsResponse{}
-	mi := &file_streamgate_api_v1_grant_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_grant_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -410,7 +483,7 @@ func (x *RevokeGrantsResponse) String() string {
 func (*RevokeGrantsResponse) ProtoMessage() {}
 
 func (x *RevokeGrantsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_grant_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_grant_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -423,7 +496,7 @@ func (x *RevokeGrantsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeGrantsResponse.ProtoReflect.Descriptor instead.
 func (*RevokeGrantsResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_grant_proto_rawDescGZIP(), []int{5}
+	return file_streamgate_api_v1_grant_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *RevokeGrantsResponse) GetEnded() []*Grant {
@@ -444,9 +517,9 @@ var File_streamgate_api_v1_grant_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_grant_proto_rawDesc = "" +
 	"\n" +
-	"\x1dstreamgate/api/v1/grant.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xe6\x05\n" +
-	"\x05Grant\x12\xce\x01\n" +
-	"\x04kind\x18\x01 \x01(\tB\xb9\x01\x8a\xe7\x18\xb4\x01\x12\xb1\x01claim_link invitation key login_link member node node_invitation preview recovered_passkey recovery_link stream_key studio_session upload_link viewer_link viewer_session webhookR\x04kind\x12\x0e\n" +
+	"\x1dstreamgate/api/v1/grant.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xda\x06\n" +
+	"\x05Grant\x12\xf5\x01\n" +
+	"\x04kind\x18\x01 \x01(\tB\xe0\x01\x8a\xe7\x18\xdb\x01\x12\xd8\x01claim_link invitation key login_link member node node_invitation offer_link preview recovered_passkey recovery_link royalty sale stream_key stripe_account studio_session upload_link viewer_link viewer_session webhookR\x04kind\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\x12\x17\n" +
 	"\x04name\x18\x03 \x01(\tH\x00R\x04name\x88\x01\x01\x12\"\n" +
 	"\n" +
@@ -462,7 +535,10 @@ const file_streamgate_api_v1_grant_proto_rawDesc = "" +
 	"restricted\x88\x01\x01\x12&\n" +
 	"\fcreator_name\x18\n" +
 	" \x01(\tH\aR\vcreatorName\x88\x01\x01\x12B\n" +
-	"\x0ecreator_status\x18\v \x01(\tB\x16\x8a\xe7\x18\x12\x12\x10ended restrictedH\bR\rcreatorStatus\x88\x01\x01B\a\n" +
+	"\x0ecreator_status\x18\v \x01(\tB\x16\x8a\xe7\x18\x12\x12\x10ended restrictedH\bR\rcreatorStatus\x88\x01\x01\x12\x19\n" +
+	"\x05payee\x18\f \x01(\tH\tR\x05payee\x88\x01\x01\x12\x1b\n" +
+	"\x06paused\x18\r \x01(\bH\n" +
+	"R\x06paused\x88\x01\x01B\a\n" +
 	"\x05_nameB\r\n" +
 	"\v_created_byB\r\n" +
 	"\v_created_atB\r\n" +
@@ -471,7 +547,9 @@ const file_streamgate_api_v1_grant_proto_rawDesc = "" +
 	"\x05_siteB\r\n" +
 	"\v_restrictedB\x0f\n" +
 	"\r_creator_nameB\x11\n" +
-	"\x0f_creator_status\"\xe5\x01\n" +
+	"\x0f_creator_statusB\b\n" +
+	"\x06_payeeB\t\n" +
+	"\a_paused\"\xe5\x01\n" +
 	"\x11ListGrantsRequest\x12\x1d\n" +
 	"\n" +
 	"created_by\x18\x01 \x01(\tR\tcreatedBy\x12\x12\n" +
@@ -490,6 +568,9 @@ const file_streamgate_api_v1_grant_proto_rawDesc = "" +
 	"\x10_next_page_token\";\n" +
 	"\x0fEndGrantRequest\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x14\n" +
+	"\x05grant\x18\x02 \x01(\tR\x05grant\"?\n" +
+	"\x13ConfirmGrantRequest\x12\x12\n" +
+	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x14\n" +
 	"\x05grant\x18\x02 \x01(\tR\x05grant\":\n" +
 	"\x13RevokeGrantsRequest\x12#\n" +
 	"\n" +
@@ -497,12 +578,13 @@ const file_streamgate_api_v1_grant_proto_rawDesc = "" +
 	"\x14RevokeGrantsResponse\x12.\n" +
 	"\x05ended\x18\x01 \x03(\v2\x18.streamgate.api.v1.GrantR\x05ended\x12\x1f\n" +
 	"\vended_count\x18\x02 \x01(\x05R\n" +
-	"endedCount2\x94\x03\n" +
+	"endedCount2\xb4\x04\n" +
 	"\fGrantService\x12m\n" +
 	"\n" +
 	"ListGrants\x12$.streamgate.api.v1.ListGrantsRequest\x1a%.streamgate.api.v1.ListGrantsResponse\"\x12\x82\xd3\xe4\x93\x02\f\x12\n" +
 	"/v1/grants\x12\x89\x01\n" +
-	"\bEndGrant\x12\".streamgate.api.v1.EndGrantRequest\x1a\x16.google.protobuf.Empty\"A\x8a\xe7\x18\x1c\x12\x1aThe grant no longer works.\x82\xd3\xe4\x93\x02\x1b*\x19/v1/grants/{kind}/{grant}\x12}\n" +
+	"\bEndGrant\x12\".streamgate.api.v1.EndGrantRequest\x1a\x16.google.protobuf.Empty\"A\x8a\xe7\x18\x1c\x12\x1aThe grant no longer works.\x82\xd3\xe4\x93\x02\x1b*\x19/v1/grants/{kind}/{grant}\x12\x9d\x01\n" +
+	"\fConfirmGrant\x12&.streamgate.api.v1.ConfirmGrantRequest\x1a\x16.google.protobuf.Empty\"M\x8a\xe7\x18 \x12\x1eThe grant is now the caller's.\x82\xd3\xe4\x93\x02#\"!/v1/grants/{kind}/{grant}:confirm\x12}\n" +
 	"\fRevokeGrants\x12&.streamgate.api.v1.RevokeGrantsRequest\x1a'.streamgate.api.v1.RevokeGrantsResponse\"\x1c\x82\xd3\xe4\x93\x02\x16:\x01*\"\x11/v1/grants:revoke\x1a\n" +
 	"\x8a\xe7\x18\x06grantsB@Z>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
 
@@ -518,32 +600,35 @@ func file_streamgate_api_v1_grant_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_grant_proto_rawDescData
 }
 
-var file_streamgate_api_v1_grant_proto_msgTypes = make([]protoimpl.MessageInfo, 6)
+var file_streamgate_api_v1_grant_proto_msgTypes = make([]protoimpl.MessageInfo, 7)
 var file_streamgate_api_v1_grant_proto_goTypes = []any{
 	(*Grant)(nil),                 // 0: streamgate.api.v1.Grant
 	(*ListGrantsRequest)(nil),     // 1: streamgate.api.v1.ListGrantsRequest
 	(*ListGrantsResponse)(nil),    // 2: streamgate.api.v1.ListGrantsResponse
 	(*EndGrantRequest)(nil),       // 3: streamgate.api.v1.EndGrantRequest
-	(*RevokeGrantsRequest)(nil),   // 4: streamgate.api.v1.RevokeGrantsRequest
-	(*RevokeGrantsResponse)(nil),  // 5: streamgate.api.v1.RevokeGrantsResponse
-	(*timestamppb.Timestamp)(nil), // 6: google.protobuf.Timestamp
-	(*fieldmaskpb.FieldMask)(nil), // 7: google.protobuf.FieldMask
-	(*emptypb.Empty)(nil),         // 8: google.protobuf.Empty
+	(*ConfirmGrantRequest)(nil),   // 4: streamgate.api.v1.ConfirmGrantRequest
+	(*RevokeGrantsRequest)(nil),   // 5: streamgate.api.v1.RevokeGrantsRequest
+	(*RevokeGrantsResponse)(nil),  // 6: streamgate.api.v1.RevokeGrantsResponse
+	(*timestamppb.Timestamp)(nil), // 7: google.protobuf.Timestamp
+	(*fieldmaskpb.FieldMask)(nil), // 8: google.protobuf.FieldMask
+	(*emptypb.Empty)(nil),         // 9: google.protobuf.Empty
 }
 var file_streamgate_api_v1_grant_proto_depIdxs = []int32{
-	6, // 0: streamgate.api.v1.Grant.created_at:type_name -> google.protobuf.Timestamp
-	6, // 1: streamgate.api.v1.Grant.expires_at:type_name -> google.protobuf.Timestamp
-	7, // 2: streamgate.api.v1.ListGrantsRequest.fields:type_name -> google.protobuf.FieldMask
+	7, // 0: streamgate.api.v1.Grant.created_at:type_name -> google.protobuf.Timestamp
+	7, // 1: streamgate.api.v1.Grant.expires_at:type_name -> google.protobuf.Timestamp
+	8, // 2: streamgate.api.v1.ListGrantsRequest.fields:type_name -> google.protobuf.FieldMask
 	0, // 3: streamgate.api.v1.ListGrantsResponse.grants:type_name -> streamgate.api.v1.Grant
 	0, // 4: streamgate.api.v1.RevokeGrantsResponse.ended:type_name -> streamgate.api.v1.Grant
 	1, // 5: streamgate.api.v1.GrantService.ListGrants:input_type -> streamgate.api.v1.ListGrantsRequest
 	3, // 6: streamgate.api.v1.GrantService.EndGrant:input_type -> streamgate.api.v1.EndGrantRequest
-	4, // 7: streamgate.api.v1.GrantService.RevokeGrants:input_type -> streamgate.api.v1.RevokeGrantsRequest
-	2, // 8: streamgate.api.v1.GrantService.ListGrants:output_type -> streamgate.api.v1.ListGrantsResponse
-	8, // 9: streamgate.api.v1.GrantService.EndGrant:output_type -> google.protobuf.Empty
-	5, // 10: streamgate.api.v1.GrantService.RevokeGrants:output_type -> streamgate.api.v1.RevokeGrantsResponse
-	8, // [8:11] is the sub-list for method output_type
-	5, // [5:8] is the sub-list for method input_type
+	4, // 7: streamgate.api.v1.GrantService.ConfirmGrant:input_type -> streamgate.api.v1.ConfirmGrantRequest
+	5, // 8: streamgate.api.v1.GrantService.RevokeGrants:input_type -> streamgate.api.v1.RevokeGrantsRequest
+	2, // 9: streamgate.api.v1.GrantService.ListGrants:output_type -> streamgate.api.v1.ListGrantsResponse
+	9, // 10: streamgate.api.v1.GrantService.EndGrant:output_type -> google.protobuf.Empty
+	9, // 11: streamgate.api.v1.GrantService.ConfirmGrant:output_type -> google.protobuf.Empty
+	6, // 12: streamgate.api.v1.GrantService.RevokeGrants:output_type -> streamgate.api.v1.RevokeGrantsResponse
+	9, // [9:13] is the sub-list for method output_type
+	5, // [5:9] is the sub-list for method input_type
 	5, // [5:5] is the sub-list for extension type_name
 	5, // [5:5] is the sub-list for extension extendee
 	0, // [0:5] is the sub-list for field type_name
@@ -563,7 +648,7 @@ func file_streamgate_api_v1_grant_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_grant_proto_rawDesc), len(file_streamgate_api_v1_grant_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   6,
+			NumMessages:   7,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -59,7 +59,7 @@ function Summary({ description, owner, royalty_bps: bps, state, detail }: Props[
       <p class={state === 'failed' ? 'note stop' : 'note'} role="status">
         {state === 'waiting' && <Ring is="turn" />}{' '}
         {state === 'waiting' && !detail && t('Being written to the blockchain')}
-        {state === 'failed' && t('The blockchain still has the earlier version.')} {detail && sentence(detail)}
+        {state === 'failed' && t('The blockchain has another version.')} {detail && sentence(detail)}
       </p>
     </>
   );

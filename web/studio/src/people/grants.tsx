@@ -15,6 +15,8 @@ interface Grant {
   creator_name?: string;
   creator_status?: 'ended' | 'restricted';
   expires_at?: string;
+  payee?: string;
+  paused?: boolean;
 }
 
 interface Page {
@@ -61,14 +63,51 @@ function kindName(kind: string): string {
       return t('Node invitation');
     case 'viewer_session':
       return t('Viewer session');
+    case 'sale':
+      return t('Sale');
+    case 'royalty':
+      return t('Royalty');
+    case 'offer_link':
+      return t('Link to another shop');
+    case 'stripe_account':
+      return t('Stripe account');
   }
   return kind;
 }
 
 const temporary = 'login_link,node_invitation,preview,recovery_link,stream_key,studio_session,upload_link';
 
+const money = 'offer_link,royalty,sale,stripe_account';
+
+const directsMoney = (g: Grant): boolean => money.split(',').includes(g.kind);
+
+function revokeQuestion(kind: string): string {
+  switch (kind) {
+    case 'sale':
+      return t('End this sale for good? Buyers keep their passes.');
+    case 'royalty':
+      return t('Remove the royalty and the owner of this pass?');
+    case 'offer_link':
+      return t('Remove this link from all videos, series and passes?');
+    case 'stripe_account':
+      return t('Pause all checkouts until an owner confirms the account? Renewals and refunds continue.');
+  }
+  return t('Revoke it? It stops working at once.');
+}
+
+function revokeAllQuestion(grants: Grant[]): string {
+  const has = (...kinds: string[]): boolean => grants.some((g) => kinds.includes(g.kind));
+  const sentences = [
+    has('member', 'node') ? t('Revoke all but members and nodes?') : t('Revoke everything in this list?'),
+    has('key', 'webhook') && t('Programs that use these keys or webhooks stop working.'),
+    has('sale', 'royalty', 'offer_link') && t('Sales, royalties and links end for good, so confirm first those that you want to keep.'),
+    has('stripe_account') && t('Nobody can buy by card until an owner confirms the Stripe account.'),
+  ];
+  return sentences.filter(Boolean).join(' ');
+}
+
 /** Members and nodes are removed where they are listed. */
-const revocable = (g: Grant): boolean => g.kind !== 'member' && g.kind !== 'node';
+const revocable = (g: Grant): boolean => g.kind !== 'member' && g.kind !== 'node' && !g.paused;
 
 /** Loads grants, again whenever `version` changes. */
 function useGrants(query: string, version: unknown, size = 200): { page: Page | undefined; error: unknown } {
@@ -84,7 +123,7 @@ function useGrants(query: string, version: unknown, size = 200): { page: Page | 
 const creatorName = (g: Grant): string => (g.created_by === 'admin' ? t('the admin token') : g.creator_name || (g.created_by ?? ''));
 
 function Creator({ of: g }: { of: Grant }): JSX.Element | null {
-  if (!g.created_by) return null;
+  if (!g.created_by) return directsMoney(g) ? <p class="note stop">{t('Its creator is unknown: check where the money goes.')}</p> : null;
   const name = creatorName(g);
   if (g.creator_status === 'restricted') return <p class="note stop">{t('Created by {name}, a restricted key', { name })}</p>;
   if (g.creator_status !== 'ended') return <p class="note">{t('Created by {name}', { name })}</p>;
@@ -109,12 +148,16 @@ interface Shared {
   may: boolean;
   /** Grows with each change on the page. */
   version: number;
+  /** Who is signed in, as in the audit log. */
+  actor: string;
   changed: () => void;
 }
 
-function Rows({ page, may, changed }: Shared & { page: Page }): JSX.Element {
+function Rows({ page, may, actor, changed }: Shared & { page: Page }): JSX.Element {
   const act = useAct();
   const revoke = (g: Grant): void => void act.run(() => call('DELETE', `/v1/grants/${g.kind}/${encodeURIComponent(g.id)}`)).then(changed);
+  const confirm = (g: Grant): void => void act.run(() => call('POST', `/v1/grants/${g.kind}/${g.id}:confirm`)).then(changed);
+  const needsConfirming = (g: Grant): boolean => g.paused || g.created_by !== actor;
   return (
     <>
       <Fault error={act.error} />
@@ -123,10 +166,17 @@ function Rows({ page, may, changed }: Shared & { page: Page }): JSX.Element {
           <article class="entry" key={`${g.kind} ${g.id}`}>
             <div>
               <h3>{kindName(g.kind)}{(g.kind === 'node' || g.name) && <span class="soft"> {g.kind === 'node' ? g.id : g.name}</span>}</h3>
+              {directsMoney(g) && <p class="payee">{g.payee ?? g.id}</p>}
               <Creator of={g} />
+              {g.paused && <p class="note stop">{t('Checkouts are paused. Renewals still go to this account.')}</p>}
             </div>
-            <p>{g.expires_at && t('Expires {when}', { when: relative(g.expires_at) })}</p>
-            {may && revocable(g) && <ConfirmButton class="plain" label={t('Revoke')} question={t('Revoke it? It stops working at once.')} yes={t('Revoke')} does={() => revoke(g)} />}
+            {may && directsMoney(g) && needsConfirming(g) ? (
+              <ConfirmButton class="plain" label={t('Confirm')} question={t('Is this where the money should go? You then count as its creator.')}
+                yes={t('Confirm')} does={() => confirm(g)} />
+            ) : (
+              <p>{g.expires_at && t('Expires {when}', { when: relative(g.expires_at) })}</p>
+            )}
+            {may && revocable(g) && <ConfirmButton class="plain" label={t('Revoke')} question={revokeQuestion(g.kind)} yes={t('Revoke')} does={() => revoke(g)} />}
           </article>
         ))}
       </div>
@@ -137,12 +187,11 @@ function Rows({ page, may, changed }: Shared & { page: Page }): JSX.Element {
 
 /** What still works of the things that a member or key created, with one step to revoke it. */
 export function CreatedBy({ maker, close, ...shared }: Shared & { maker: Maker; close: () => void }): JSX.Element {
-  const { page, error } = useGrants(`kind=invitation,key,member,node,viewer_session,webhook,${temporary}&created_by=${encodeURIComponent(maker.actor)}`, shared.version);
+  const kinds = `invitation,key,member,node,viewer_session,webhook,${temporary},${money}`;
+  const { page, error } = useGrants(`kind=${kinds}&created_by=${encodeURIComponent(maker.actor)}`, shared.version);
   // Linked wallets can be many, so they are only mentioned.
   const links = useGrants(`kind=viewer_link&created_by=${encodeURIComponent(maker.actor)}`, shared.version, 1);
   const linked = links.page?.grants.length;
-  const question = page?.grants.every(revocable) ? t('Revoke everything in this list?') : t('Revoke all but members and nodes?');
-  const inUse = page?.grants.some((g) => g.kind === 'key' || g.kind === 'webhook');
   const act = useAct();
   const revokeAll = (): void => void act.run(() => call('POST', '/v1/grants:revoke', { created_by: maker.actor })).then(shared.changed);
   return (
@@ -151,11 +200,28 @@ export function CreatedBy({ maker, close, ...shared }: Shared & { maker: Maker; 
       {page && page.grants.length > 0 && <Rows page={page} {...shared} />}
       {Boolean(linked) && <p>{t('Wallets that viewers linked on your site stay linked, because the viewers signed for them. This command lists them:')} <code>streamgate grant list --kind viewer_link --created-by {maker.actor}</code></p>}
       <div class="buttons">
-        {shared.may && page?.grants.some(revocable) && <ConfirmButton label={t('Revoke all')} question={inUse ? `${question} ${t('Programs that use these keys or webhooks stop working.')}` : question} yes={t('Revoke all')} does={revokeAll} />}
+        {shared.may && page?.grants.some(revocable) && <ConfirmButton label={t('Revoke all')} question={revokeAllQuestion(page.grants)} yes={t('Revoke all')} does={revokeAll} />}
         <button type="button" class="plain" onClick={close}>{t('Close')}</button>
       </div>
       <Fault error={act.error ?? error ?? links.error} />
     </div>
+  );
+}
+
+/** The section with everything that directs money. */
+export function MoneyGrants(shared: Shared): JSX.Element {
+  const { page, error } = useGrants(`kind=${money}`, shared.version);
+  return (
+    <section class="topic" aria-label={t('Where money goes')}>
+      <div>
+        <h2>{t('Where money goes')}</h2>
+        <p class="note">{t('These continue when their creator leaves, until you revoke them.')}</p>
+      </div>
+      <div>
+        <Fault error={error} />
+        {page && (page.grants.length === 0 ? <p class="soft">{t('Nothing is on sale.')}</p> : <Rows page={page} {...shared} />)}
+      </div>
+    </section>
   );
 }
 

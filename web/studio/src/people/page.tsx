@@ -6,7 +6,7 @@ import { call } from '../api';
 import { Skeleton, Copy, Failed, Fault, Confirm, ConfirmButton } from '../ui/bits';
 import { relative } from '../format';
 import { t } from '../lang';
-import { CreatedBy, LinksAndSessions, type Maker, useCreators } from './grants';
+import { CreatedBy, LinksAndSessions, type Maker, MoneyGrants, useCreators } from './grants';
 import { type Key, Keys } from './keys';
 import { Recovery } from './recovery';
 import { type Hook, Webhooks } from './webhooks';
@@ -90,7 +90,7 @@ export function People({ me }: { me: Me }): JSX.Element {
     if (of) show('people')(of);
   }).then(changed);
   const makerOf = (m: Member): Maker => ({ actor: `member:${m.id}`, name: m.name || short(m.wallet) });
-  const shared = { may, version, changed };
+  const shared = { may, version, changed, actor: me.id ? `member:${me.id}` : 'admin' };
   const created = (at: Section): JSX.Element | undefined => (maker && at === section ? <CreatedBy key={maker.actor} maker={maker} close={() => setMaker(undefined)} {...shared} /> : undefined);
   return (
     <>
@@ -109,7 +109,7 @@ export function People({ me }: { me: Me }): JSX.Element {
                   {may && m.id !== me.id
                     ? <select aria-label={t('Role of {name}', { name: m.name || short(m.wallet) })} value={role?.of === m.id ? role.to : m.role} onChange={(e) => setRole({ of: m.id, to: e.currentTarget.value })}>{roles.map((r) => <option key={r} value={r}>{roleName(r)}</option>)}</select>
                     : <p>{roleName(m.role)}</p>}
-                  {may && m.id !== me.id && <ConfirmButton class="plain" label={t('Remove')} question={t('Remove {name}? They lose access at once, and their invitations and links end. Their keys and webhooks keep working until you revoke them.', { name: m.name || short(m.wallet) })} yes={t('Remove')} does={() => change('DELETE', `/v1/members/${m.id}`, undefined, makerOf(m))} />}
+                  {may && m.id !== me.id && <ConfirmButton class="plain" label={t('Remove')} question={t('Remove {name}? They lose access at once, and their invitations and links end. Their keys, webhooks and sales keep working until you revoke them.', { name: m.name || short(m.wallet) })} yes={t('Remove')} does={() => change('DELETE', `/v1/members/${m.id}`, undefined, makerOf(m))} />}
                   {may && m.id !== me.id && <div class="recovery"><Recovery id={m.id} name={m.name} changed={changed} /></div>}
                   {role?.of === m.id && role.to !== m.role && <Confirm question={roleQuestion(makerOf(m).name, role.to)} yes={t('Change role')} close={() => setRole(undefined)} does={() => change('PATCH', `/v1/members/${m.id}`, { role: role.to }, role.to === 'owner' ? undefined : makerOf(m))} />}
                 </article>
@@ -129,6 +129,7 @@ export function People({ me }: { me: Me }): JSX.Element {
           )}
         </div>
       </section>
+      <MoneyGrants {...shared} />
       <Keys may={may} keys={keys} creator={keyCreator} ended={(key) => { show('keys')(key); changed(); }}>{created('keys')}</Keys>
       <Webhooks may={may} hooks={hooks} creator={hookCreator}>{created('webhooks')}</Webhooks>
       <LinksAndSessions {...shared} />
