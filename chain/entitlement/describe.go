@@ -35,6 +35,14 @@ func (d *Decider) Describe(ctx context.Context, g model.Gate, w model.Wallet, at
 
 	var unread int
 	out.Sales, unread = d.readSales(ctx, points, sales, w)
+	for i, sale := range out.Sales {
+		for _, point := range points {
+			if point.head.Chain == sale.Chain {
+				out.Sales[i].ReadAt = point.head.Time
+			}
+		}
+	}
+
 	if g.Public && len(out.Sales) == 0 && unread > 0 {
 		return out, fault.New("chain/entitlement.Describe", fault.Stale, "the sale cannot be read from its chain right now")
 	}

@@ -66,10 +66,16 @@ func newSaleOffers(all []model.Sale, w model.Wallet, paid model.ClaimsPaid) (out
 }
 
 func offerTo(w model.Wallet, s model.Sale, paid model.ClaimsPaid) saleOffer {
-	if s.IsForToken() {
-		return newTokenOffer(s, w, paid, time.Now())
+	// Contracts compare deadlines with the chain's time, which is ahead after the demo skips a day, or if our clock is slow.
+	now := time.Now()
+	if s.ReadAt.After(now) {
+		now = s.ReadAt
 	}
-	return newSaleOffer(s, w, slices.Contains(paid.Chains, s.Chain), time.Now())
+
+	if s.IsForToken() {
+		return newTokenOffer(s, w, paid, now)
+	}
+	return newSaleOffer(s, w, slices.Contains(paid.Chains, s.Chain), now)
 }
 
 // walletTransaction has the fields that eth_sendTransaction wants.

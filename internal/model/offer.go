@@ -81,6 +81,9 @@ type Sale struct {
 	Balance      string    `json:"balance_wei,omitempty"`   // what the creator can collect
 	Coins        string    `json:"coins_wei,omitempty"`     // what the wallet has on this chain
 
+	// ReadAt is the time of the block at which it was read; zero if that is unknown.
+	ReadAt time.Time `json:"-"`
+
 	TokenPrice TokenPrice `json:"price,omitzero"`
 	TokenState
 }

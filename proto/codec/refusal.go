@@ -92,6 +92,7 @@ func requirementOf(m *v1.Requirement) (r model.Requirement, err error) {
 func sale(s model.Sale) *v1.Sale {
 	m := &v1.Sale{Ref: SaleRef(s.SaleRef), Pass: s.Pass[:], PassName: clip(s.PassName), Price: clip(s.Price), Supply: s.Supply, Sold: s.Sold, PerWallet: s.PerWallet, Taken: s.Taken,
 		Lasts: s.LastsSeconds, Ended: s.Ended, CanMint: s.CanMint, Open: s.Open, Creator: s.Creator[:], Balance: clip(s.Balance), Coins: clip(s.Coins)}
+	m.ReadAt = unixSeconds(s.ReadAt)
 	if !s.Ends.IsZero() {
 		m.Ends = s.Ends.Unix()
 	}
@@ -101,6 +102,7 @@ func sale(s model.Sale) *v1.Sale {
 func saleOf(m *v1.Sale) (s model.Sale, err error) {
 	s = model.Sale{PassName: clip(m.GetPassName()), Price: clip(m.GetPrice()), Supply: m.GetSupply(), Sold: m.GetSold(), PerWallet: m.GetPerWallet(), Taken: m.GetTaken(),
 		LastsSeconds: m.GetLasts(), Ended: m.GetEnded(), CanMint: m.GetCanMint(), Open: m.GetOpen(), Balance: clip(m.GetBalance()), Coins: clip(m.GetCoins())}
+	s.ReadAt = timeOfSeconds(m.GetReadAt())
 	if m.GetEnds() != 0 {
 		s.Ends = time.Unix(m.GetEnds(), 0).UTC()
 	}

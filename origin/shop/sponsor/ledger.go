@@ -164,6 +164,19 @@ func (l *Ledger) HasPending(chain model.ChainID) bool {
 	return false
 }
 
+// pendingPurchase returns the claim whose transaction may still take a buyer's money, among the jobs that match.
+func (l *Ledger) pendingPurchase(matches func(Job) bool) (model.ClaimStatus, bool) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for _, e := range l.open {
+		isPurchase := e.job.Claim != "" && !e.job.Free
+		if isPurchase && e.outcome.State == model.PaymentPending && matches(e.job) {
+			return model.ClaimStatus{ID: e.job.Claim, State: model.ClaimSent, Transaction: e.sent}, true
+		}
+	}
+	return model.ClaimStatus{}, false
+}
+
 // claim returns the state of a claim that has a record.
 func (l *Ledger) claim(id string) (model.ClaimStatus, bool) {
 	l.mu.Lock()

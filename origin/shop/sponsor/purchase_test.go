@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/shop/sponsor"
@@ -41,6 +42,26 @@ func purchase(t *testing.T, s *sponsor.Sponsor, wallet byte, signature []byte) m
 		t.Fatal(err)
 	}
 	return status
+}
+
+func TestAPurchaseHasNotFailedWhileItMayBeMined(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		store := rows{}
+		w := selling(new(fakes).Sponsored()[0].Token, "9000000")
+		w.silent = true
+		s := begin(t, w, store, 100, 9, 9)
+		first := purchase(t, s, 1, nil)
+
+		time.Sleep(10 * time.Minute)
+		if now, err := s.Status(first.ID); err != nil || now.State != model.ClaimSent {
+			t.Errorf("after a long wait: %+v, %v", now, err)
+		}
+
+		restarted := begin(t, w, store, 100, 9, 9)
+		if again := purchase(t, restarted, 1, nil); again.ID != first.ID || again.State != model.ClaimSent || w.paid != 1 {
+			t.Errorf("sent again after a restart: %+v, %d transactions", again, w.paid)
+		}
+	})
 }
 
 func TestOnlyWalletsPurchasesInListedTokensAboveTheMinimumArePaidFor(t *testing.T) {

@@ -147,6 +147,13 @@ func (s *Sponsor) Claim(ctx context.Context, video model.VideoID, c model.Signed
 	if payer == nil {
 		return model.ClaimStatus{}, fault.New(op, fault.NotFound, "claims are not sponsored on chain %d: send the transaction yourself", c.Chain)
 	}
+
+	// After a restart or a long wait, only the ledger knows of an earlier purchase.
+	isEarlier := func(job Job) bool { return strings.HasPrefix(job.Key, jobPrefix(c)) }
+	if status, isPending := s.cfg.Ledger.pendingPurchase(isEarlier); isPending {
+		return status, nil
+	}
+
 	offer, err := s.videos.Offer(ctx, video)
 	if err != nil {
 		return model.ClaimStatus{}, fault.Wrap(op, err)
@@ -212,7 +219,7 @@ func (s *Sponsor) pay(ctx context.Context, payer Payer, c model.SignedClaim, id 
 		return model.Outcome{}, err
 	}
 	// A wallet can sign any number of claims for its next pass, but only one of them can succeed.
-	job := Job{Key: fmt.Sprintf("claim/%d/%s/%s/%d", c.Chain, c.Contract, c.Wallet, sale.Taken), Chain: c.Chain, Claim: id}
+	job := Job{Key: fmt.Sprint(jobPrefix(c), sale.Taken), Chain: c.Chain, Claim: id}
 	if !sale.IsForToken() {
 		job.Free = true
 		return s.cfg.Ledger.Pay(ctx, job, sent, func(log model.PaymentLog) error { return payer.Claim(ctx, c, log) })
@@ -224,6 +231,11 @@ func (s *Sponsor) pay(ctx context.Context, payer Payer, c model.SignedClaim, id 
 		s.cfg.Limits.Release(c.Wallet, c.Client)
 	}
 	return out, err
+}
+
+// jobPrefix begins the keys of a wallet's jobs at a sale.
+func jobPrefix(c model.SignedClaim) string {
+	return fmt.Sprintf("claim/%d/%s/%s/", c.Chain, c.Contract, c.Wallet)
 }
 
 func costNothing(out model.Outcome) bool { return out.State == model.PaymentVoid && out.Cost == nil }
@@ -262,9 +274,16 @@ func (s *Sponsor) check(ctx context.Context, payer Payer, c model.SignedClaim) (
 	return sale, err
 }
 
-// Status returns the state of a claim, NotFound if it is unknown.
+// Status returns the state of a claim, NotFound if it is unknown. A purchase has not failed while its transaction may
+// be mined, because its buyer would then pay in another way.
 func (s *Sponsor) Status(id string) (model.ClaimStatus, error) {
 	status, known := s.states.Get(id)
+	if status.State == model.ClaimFailed {
+		if sent, isPending := s.cfg.Ledger.pendingPurchase(func(job Job) bool { return job.Claim == id }); isPending {
+			return sent, nil
+		}
+	}
+
 	if !known || status.State == model.ClaimFailed { // it may have outlived the process, or the wait for its block
 		if recorded, ok := s.cfg.Ledger.claim(id); ok && (!known || recorded.State == model.ClaimDone) {
 			return recorded, nil

@@ -389,8 +389,10 @@ type Sale struct {
 	Open    bool   `protobuf:"varint,13,opt,name=open,proto3" json:"open,omitempty"`
 	Creator []byte `protobuf:"bytes,14,opt,name=creator,proto3" json:"creator,omitempty"`
 	// What the creator can collect, and what the wallet has.
-	Balance       string `protobuf:"bytes,15,opt,name=balance,proto3" json:"balance,omitempty"`
-	Coins         string `protobuf:"bytes,16,opt,name=coins,proto3" json:"coins,omitempty"`
+	Balance string `protobuf:"bytes,15,opt,name=balance,proto3" json:"balance,omitempty"`
+	Coins   string `protobuf:"bytes,16,opt,name=coins,proto3" json:"coins,omitempty"`
+	// Unix seconds of the block at which it was read; 0 from release 0.5.
+	ReadAt        int64 `protobuf:"varint,17,opt,name=read_at,json=readAt,proto3" json:"read_at,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -535,6 +537,13 @@ func (x *Sale) GetCoins() string {
 		return x.Coins
 	}
 	return ""
+}
+
+func (x *Sale) GetReadAt() int64 {
+	if x != nil {
+		return x.ReadAt
+	}
+	return 0
 }
 
 // TokenSale is the state of a sale that takes a token, for one wallet. Amounts are decimal, in its smallest unit.
@@ -699,7 +708,7 @@ const file_streamgate_v1_refusal_proto_rawDesc = "" +
 	"\x06enough\x18\n" +
 	" \x01(\bR\x06enough\x12\x16\n" +
 	"\x06reason\x18\v \x01(\tR\x06reason\x12(\n" +
-	"\x10ended_at_seconds\x18\f \x01(\x03R\x0eendedAtSeconds\"\x91\x03\n" +
+	"\x10ended_at_seconds\x18\f \x01(\x03R\x0eendedAtSeconds\"\xaa\x03\n" +
 	"\x04Sale\x12(\n" +
 	"\x03ref\x18\x01 \x01(\v2\x16.streamgate.v1.SaleRefR\x03ref\x12\x12\n" +
 	"\x04pass\x18\x02 \x01(\fR\x04pass\x12\x1b\n" +
@@ -718,7 +727,8 @@ const file_streamgate_v1_refusal_proto_rawDesc = "" +
 	"\x04open\x18\r \x01(\bR\x04open\x12\x18\n" +
 	"\acreator\x18\x0e \x01(\fR\acreator\x12\x18\n" +
 	"\abalance\x18\x0f \x01(\tR\abalance\x12\x14\n" +
-	"\x05coins\x18\x10 \x01(\tR\x05coins\"\xc6\x02\n" +
+	"\x05coins\x18\x10 \x01(\tR\x05coins\x12\x17\n" +
+	"\aread_at\x18\x11 \x01(\x03R\x06readAt\"\xc6\x02\n" +
 	"\tTokenSale\x12'\n" +
 	"\x04sale\x18\x01 \x01(\v2\x13.streamgate.v1.SaleR\x04sale\x12\x14\n" +
 	"\x05token\x18\x02 \x01(\fR\x05token\x12\x16\n" +
