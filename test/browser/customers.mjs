@@ -70,6 +70,8 @@ export function answersOf(client, beforeSending = () => undefined) {
     eth_signTypedData_v4: async ([, typed]) => ({ result: await client.account.signTypedData(JSON.parse(typed)) }),
     eth_getTransactionReceipt: read('eth_getTransactionReceipt'),
     eth_getTransactionByHash: read('eth_getTransactionByHash'),
+    eth_getTransactionCount: read('eth_getTransactionCount'),
+    eth_blockNumber: read('eth_blockNumber'),
     async eth_sendTransaction([{ to, data, value = 0 }]) {
       try {
         const prepared = await client.prepareTransactionRequest({ to, data, value: BigInt(value), chain: null });

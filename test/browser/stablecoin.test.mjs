@@ -6,7 +6,7 @@ import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { after, afterEach } from 'node:test';
 import { promisify } from 'node:util';
-import { closeAll, openBuyer, openCreator } from './customers.mjs';
+import { answersOf, closeAll, openBuyer, openCreator } from './customers.mjs';
 import { program, runningDemo } from './demo.mjs';
 import { eventually, inspect, Shop } from './shop.mjs';
 import { story } from './story.mjs';
@@ -204,4 +204,29 @@ step('a member without ETH buys again in the library', async () => {
   await held.getByRole('button', { name: 'Buy Club for 3 USDC' }).click({ timeout: 90_000 });
   await held.getByText('Your access ends soon').waitFor();
   assert.deepEqual([b.signed().length, b.sent().length, await balanceOf(dollar, b.address)], [2, 0, 14_000_000n]);
+});
+
+step('a wallet without ETH pays with an approval if somebody else covers its gas', async () => {
+  const cheap = await shop.createPass('Taster');
+  await shop.gate(cheap);
+  await shop.offer(demo.video, await shop.sell(cheap, { number: 9, price: { amount: '500000', symbol: 'USDC' } })); // not sponsored
+  const withGasPaid = async (params) => {
+    await mined(chain.sendTransaction({ to: b.address, value: parseEther('0.01'), chain: null }));
+    return answersOf(b.client).eth_sendTransaction(params);
+  };
+  const b = await (await buyer({ at: demo.play, changes: { eth_sendTransaction: withGasPaid } })).signIn();
+  await b.watch.press('get-pass');
+  await b.watch.awaitState('active');
+  assert.deepEqual([b.signed().length, b.sent().length], [0, 2]);
+});
+
+step('a signature still pays after the demo has skipped a day', async () => {
+  await page.goto(demo.stripe);
+  await Promise.all([page.waitForEvent('load'), studio.press('Skip a day')]);
+  await eventually('the chain is ahead', async () => Number((await chain.getBlock()).timestamp) > Date.now() / 1000 + 3600);
+
+  const b = await (await buyer()).signIn();
+  await b.watch.press('get-pass');
+  await b.watch.awaitState('active');
+  assert.deepEqual([b.signed().length, b.sent().length], [1, 0]);
 });

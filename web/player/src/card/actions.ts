@@ -82,15 +82,13 @@ export function cutOffActions(p: Parts, isOnSale: boolean): Choice[] {
 /** Gets a pass with the viewer's wallet. The session opens by itself when the pass has arrived. */
 async function getPass(p: Parts, plan: Plan): Promise<void> {
   p.store.send({ type: 'claiming', wallet: t('your wallet') }); // at once, so that a second press cannot buy a second pass
-  let explain: (e: unknown) => string = words;
+  const shown = saleOf(plan, p.store.now.refusal);
   try {
-    const { buy, failureText, readSale } = await import('../pass/buy'); // few viewers need it
-    const sale = await readSale(p, plan, saleOf(plan, p.store.now.refusal));
-    explain = (e) => failureText(e, sale);
-    if (p.store.now.phase === 'claiming') await buy(p, sale, p.store.now.refusal?.wallet ?? '');
+    const { buy } = await import('../pass/buy'); // few viewers need it
+    await buy(p, plan, shown);
   } catch (e) {
     if (!['denied', 'claiming'].includes(p.store.now.phase)) return; // the pass has arrived, or the viewer has moved on
-    p.store.send({ type: 'not-claimed', detail: explain(e), cause: e instanceof WalletError ? e.message : '' });
+    p.store.send({ type: 'not-claimed', detail: words(e), cause: e instanceof WalletError ? e.message : '' });
     p.login.offer();
   }
 }

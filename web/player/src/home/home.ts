@@ -150,8 +150,9 @@ class HomePage {
         account,
         wallet: async () => (await this.enter)?.walletOf(account),
         async sales() {
-          library = await get<Library>('/v1/library').catch(() => library);
-          return library?.passes.flatMap((p) => salesOf(p) ?? []);
+          library = await get<Library>('/v1/library');
+          if (library.passes.some((p) => isSold(p) && p.partial)) throw new Error('the sales were not read');
+          return library.passes.flatMap((p) => salesOf(p) ?? []);
         },
         hasArrived: () => !!library?.passes.some((p) => isSold(p) && !p.ended),
       };

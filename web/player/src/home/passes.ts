@@ -12,8 +12,11 @@ import { button, type Choice } from '../ui/choice';
 import { el, make } from '../ui/dom';
 import type { HeldPass } from './library';
 
+/** Shows how far a purchase is, perhaps with a button. */
+export type Say = (text: string, choice?: Choice) => void;
+
 /** Buys a pass, and reports its progress. Missing for a viewer with a passkey, which cannot buy. */
-export type Buy = (sale: SaleOffer, say: (text: string) => void) => Promise<void>;
+export type Buy = (sale: SaleOffer, say: Say) => Promise<void>;
 
 export function showPasses(passes: HeldPass[], buy: Buy | undefined): void {
   el('passes').hidden = passes.length === 0;
@@ -44,7 +47,7 @@ function item(pass: HeldPass, buy: Buy | undefined): HTMLElement {
   const buttons = make('div', { class: 'buttons' });
   const buying = (sale: SaleOffer) => async (): Promise<void> => {
     buttons.hidden = true; // so that a second press cannot buy a second pass
-    await buy?.(sale, (text) => status.replaceChildren(text));
+    await buy?.(sale, (text, choice) => status.replaceChildren(text, ...(choice ? [' ', button(choice)] : [])));
     buttons.hidden = false;
   };
   // Free passes are claimed on a video's page, and an ended pass leads to no video.

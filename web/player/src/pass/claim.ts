@@ -1,43 +1,81 @@
 // A pass for a signature: the operator sends the transaction, and pays its fee.
-import { type ClaimStatus, Problem, type SaleOffer } from '../api/api';
+import { type ClaimStatus, Problem } from '../api/api';
+import { words } from '../api/errors';
 import { t } from '../lang';
-import type { Wallet } from '../signin/wallets';
 import { said } from '../text/words';
+import type { Payment, SignedClaim } from './payment';
+import type { Purchase } from './purchase';
 
-const askEvery = 1_000; // ms between questions about a claim
-const askFor = 360_000; // ms: longer than the server tries
+/** Longer than the 15 minutes for which edges make a claim valid. */
+const expiredAfter = 1_200_000; // ms
 
-/** The page on which a viewer signs. */
-export interface Claims {
-  /** The video that offers the sale. */
-  video: string;
-  /** Calls the edge as the viewer. */
-  call(method: string, path: string, body?: unknown): Promise<ClaimStatus>;
-  /** Shows that nothing is left to do but wait. */
-  onItsWay(): void;
-  /** False once the pass has arrived, or the viewer has moved on. */
-  isWaiting(): boolean;
+/** The signature is certain not to be redeemed, so the buyer can pay in another way. */
+export class ClaimRefused extends Error {}
+
+export const hasExpired = ({ claim, at }: Payment): boolean => !!claim && Date.now() - at > expiredAfter;
+
+const pathOf = ({ video }: SignedClaim): string => `/v1/videos/${encodeURIComponent(video)}/claims`;
+
+/** Has the wallet sign, and sends that unless another tab has begun a payment since `earlier`. */
+export async function sendClaim(p: Purchase, earlier: Payment | undefined): Promise<Payment | undefined> {
+  if (!p.sale.claim) throw new Error(t('The sale has just ended.'));
+  const { deadline, typed_data: message, video = p.page.video } = p.sale.claim;
+  const signature = await p.wallet.request?.('eth_signTypedData_v4', [p.account, JSON.stringify(message)]);
+  p.show();
+
+  const payment = { ...p.newPayment(), claim: { video, deadline, signature } };
+  if (!(await p.note.begin(earlier, payment))) return undefined;
+
+  try {
+    await post(p, payment, payment.claim);
+  } catch (e) {
+    // Only here is an error definite: that of a later try says nothing about this one.
+    const isRefused = e instanceof Problem && e.status >= 400 && e.status < 500 && e.status !== 408;
+    if (!isRefused) return payment;
+
+    p.note.replace(payment, undefined);
+    throw new ClaimRefused(words(e));
+  }
+  return payment;
 }
 
-/** Has the wallet sign the claim of a sale, and follows it. The wallet must be on the sale's chain. */
-export async function claim(page: Claims, sale: SaleOffer, wallet: Wallet, account: string): Promise<void> {
-  if (!sale.claim) throw new Error(t('The sale has just ended.'));
-  const { deadline, typed_data: message } = sale.claim;
-  const signature = await wallet.request?.('eth_signTypedData_v4', [account, JSON.stringify(message)]);
-  page.onItsWay();
-  const path = `/v1/videos/${encodeURIComponent(page.video)}/claims`;
-  let status = await page.call('POST', path, { chain: sale.chain, contract: sale.contract, deadline, signature });
-  for (const end = Date.now() + askFor; Date.now() < end && page.isWaiting(); ) {
-    if (status.state === 'failed') {
-      const why = (status.detail ?? '').replace(/^./, (first) => first.toUpperCase());
-      throw new Error(said(why, sale.price ? t('The purchase did not go through.') : t('The claim failed.')));
-    }
-    if (status.state === 'done') return;
-    await new Promise((done) => setTimeout(done, askEvery));
-    try {
-      status = await page.call('GET', `${path}/${encodeURIComponent(status.id)}`);
-    } catch (e) {
-      if (e instanceof Problem && e.status === 404) throw e; // after any other error, it is asked again
-    }
+async function post(p: Purchase, payment: Payment, claim: SignedClaim): Promise<ClaimStatus> {
+  const { chain, contract } = p.sale;
+  const { deadline, signature } = claim;
+  const status = await p.page.call('POST', pathOf(claim), { chain, contract, deadline, signature });
+  payment.id = status.id;
+  p.note.replace(payment, payment);
+  return status;
+}
+
+/** Sends the claim again if the origin may not have it. Undefined without an answer. */
+async function statusOf(p: Purchase, payment: Payment, claim: SignedClaim): Promise<ClaimStatus | undefined> {
+  try {
+    if (!payment.id) return await post(p, payment, claim);
+    return await p.page.call('GET', `${pathOf(claim)}/${encodeURIComponent(payment.id)}`);
+  } catch (e) {
+    if (e instanceof Problem && e.status === 404) payment.id = ''; // it has restarted
+    return undefined;
   }
+}
+
+/** Waits for a claim, and throws if it has failed. */
+export async function followClaim(p: Purchase, payment: Payment, claim: SignedClaim): Promise<void> {
+  p.show();
+  let wasSlow = false;
+  await p.follow(async (isSlow) => {
+    if (isSlow && !wasSlow) p.page.slow();
+    wasSlow = isSlow;
+
+    const status = await statusOf(p, payment, claim);
+    if (status?.state !== 'failed' && !hasExpired(payment) && !p.whyOver()) return false;
+
+    await p.awaitCause(); // a repeated claim fails if the first has succeeded
+    if (!p.isAwaited()) return true;
+
+    p.note.replace(payment, undefined);
+    if (p.whyOver()) throw new Error(p.whyOver());
+    const why = (status?.detail ?? '').replace(/^./, (first) => first.toUpperCase());
+    throw new ClaimRefused(said(why, p.sale.price ? t('The purchase did not go through.') : t('The claim failed.')));
+  });
 }

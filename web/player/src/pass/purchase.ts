@@ -1,169 +1,143 @@
-// A transaction that gets a pass, from the wallet's prompt to its receipt.
-import type { SaleOffer, WalletTransaction } from '../api/api';
+// One press of a button that gets a pass, and what the edge and the wallet know about it.
+import type { ClaimStatus, SaleOffer } from '../api/api';
 import { t } from '../lang';
 import { WalletError } from '../signin/walleterror';
 import type { Wallet } from '../signin/wallets';
-import { together } from '../text/words';
+import { type Payment, PaymentNote } from './payment';
 
 const askEvery = 1_500; // ms
 const slowAfter = 45_000; // ms
+const askSlowlyEvery = 6_000; // ms, because each question costs the operator a call to a provider
 const followFor = 3_600_000; // ms; after that, the page shows the offer again
-/** How often the edge is asked why a purchase reverted. It may be a few blocks behind the wallet. */
+const walletTimeout = 6_000; // ms
+/** How often the edge is asked why a payment has failed. It may be a few blocks behind the wallet. */
 const causeChecks = 4;
 
-/** While an approval has no receipt, the edge is asked about it after so many pauses. */
-const pausesPerRefresh = 3;
-
-const pause = (): Promise<void> => new Promise((done) => setTimeout(done, askEvery));
+export const pause = (ms = askEvery): Promise<void> => new Promise((done) => setTimeout(done, ms));
 
 export const slowText = (): string =>
   t('This is taking longer than usual. Check the purchase in your wallet before you buy again.');
 
-/** The page on which a viewer buys. */
+/** The page on which a viewer buys. Its questions to the edge reject if there is no answer. */
 export interface Checkout {
-  /** The viewer's sales, as the edge has last described them. */
-  sales(): SaleOffer[] | undefined;
-  /** Asks the edge for them now. */
-  refresh(): Promise<void>;
+  /** The video that offers the sale, unless its claim names one. */
+  video: string;
+  /** Describes a sale for this wallet, at the newest block. Undefined if it is not offered. */
+  readSale(contract: string): Promise<SaleOffer | undefined>;
+  /** Whether the wallet has what it needs, even without confirmations. Not older than the last `readSale`. */
+  hasPass(): Promise<boolean>;
+  /** Calls the edge as the viewer. */
+  call(method: string, path: string, body?: unknown): Promise<ClaimStatus>;
   /** False once the pass has arrived, or the viewer has moved on. */
   isWaiting(): boolean;
+  /** Shows that the wallet waits for an answer. */
+  asks(): void;
+  /** Shows that nothing is left to do but wait. */
+  onItsWay(detail?: string): void;
+  /** Says that it takes long. `payAgain` is given if the wallet knows of no transaction that is under way. */
+  slow(payAgain?: () => void): void;
 }
 
-type Kind = 'purchase' | 'approval';
+export interface Receipt {
+  status?: string;
+  blockHash?: string | null;
+  blockNumber?: string;
+}
 
 export class Purchase {
   /** The one that the page shows. */
   private static current: Purchase | undefined;
-  private readsReceipts = true;
+  readonly note: PaymentNote;
+  /** The sale as it was last read. */
+  now: SaleOffer;
+  private readsChain = true;
 
   constructor(
-    private readonly checkout: Checkout,
-    private readonly sale: SaleOffer,
-    private readonly wallet: Wallet,
-    private readonly account: string,
-  ) {}
-
-  /**
-   * Has the wallet send the sale's transaction or another, unless an earlier one of that kind is still pending.
-   * Returns its hash.
-   */
-  async send(transaction = this.sale.transaction): Promise<string> {
-    const kind = transaction === this.sale.transaction ? 'purchase' : 'approval';
-    const earlier = await this.pending(kind);
-    if (earlier) return earlier;
-    try {
-      // With its chainId, a wallet that has changed chains meanwhile refuses it.
-      const hash = String(await this.wallet.request?.('eth_sendTransaction', [{ ...transaction, from: this.account }]));
-      this.withStorage(kind, (s, key) => s.setItem(key, hash));
-      return hash;
-    } catch (e) {
-      // The wallet's dry run fails if the sale is over.
-      if (e instanceof WalletError && e.why === 'broken') await this.checkout.refresh();
-      throw this.isOver() ? new Error(this.whyOver()) : e;
-    }
-  }
-
-  /** Has the wallet send an approval. Returns when that is mined, or the viewer has moved on. */
-  async approve(approval: WalletTransaction, sent: () => void, slow: () => void): Promise<void> {
+    readonly page: Checkout,
+    readonly sale: SaleOffer,
+    readonly wallet: Wallet,
+    readonly account: string,
+  ) {
+    this.now = sale;
+    this.note = new PaymentNote('purchase', sale, account);
     Purchase.current = this;
-    const hash = await this.send(approval);
-    sent();
-    const timer = setTimeout(() => this.isShown() && slow(), slowAfter);
-    try {
-      for (let i = 1; i * askEvery < followFor; i++) {
-        await pause();
-        const receipt = await this.read<{ status?: string }>('eth_getTransactionReceipt', hash);
-        if (receipt && Number(receipt.status) === 0) break;
-        if (receipt || !this.isShown()) return;
-        // There may never be a receipt, but the edge sees the allowance.
-        if (i % pausesPerRefresh === 0) await this.checkout.refresh();
-        if (this.isOver()) throw new Error(together(this.whyOver(), t('You pay at most the network fee.')));
-        if (this.now.transaction && !this.now.approvals?.some((a) => a.data === approval.data)) return;
-      }
-      throw new Error(together(t('The purchase did not go through.'), t('You pay at most the network fee.')));
-    } finally {
-      clearTimeout(timer);
-    }
   }
 
-  /**
-   * Returns when the pass has arrived, or the viewer has moved on. Throws if the purchase has failed. `slow` is called
-   * once if it takes long, as when the viewer has cancelled it in the wallet.
-   */
-  async follow(hash: string, slow: () => void): Promise<void> {
+  /** A payment that begins now. */
+  newPayment(): Payment {
+    return { at: Date.now(), sale: this.sale.contract, taken: this.sale.taken };
+  }
+
+  /** Has the page show this purchase, also if the viewer went back before answering the wallet. */
+  show(detail?: string): void {
     Purchase.current = this;
-    const timer = setTimeout(() => this.isShown() && slow(), slowAfter);
-    try {
-      for (const end = Date.now() + followFor; Date.now() < end && this.isShown(); await pause()) {
-        if (this.now.taken > this.sale.taken) return;
-        if (await this.hasReverted(hash)) throw new Error(await this.whyReverted());
-        // There may never be a receipt: a Safe returns another hash, and speeding up changes it.
-        if (this.isOver()) throw new Error(together(this.whyOver(), t('You pay at most the network fee.')));
-      }
-    } finally {
-      clearTimeout(timer);
+    this.page.onItsWay(detail);
+  }
+
+  /** False once the sale has given this wallet a pass, or the viewer has moved on. */
+  isAwaited(): boolean {
+    return Purchase.current === this && this.page.isWaiting() && this.now.taken <= this.sale.taken;
+  }
+
+  /** Reads the sale again and again while the purchase is awaited, until `step` returns true. */
+  async follow(step: (isSlow: boolean) => Promise<boolean>): Promise<void> {
+    const began = Date.now();
+    while (Date.now() - began < followFor) {
+      const isSlow = Date.now() - began > slowAfter;
+      if (!this.isAwaited() || (await step(isSlow))) return;
+
+      await pause(isSlow ? askSlowlyEvery : askEvery);
+      await this.refresh();
+    }
+    if (this.isAwaited()) throw new Error(slowText());
+  }
+
+  async refresh(): Promise<void> {
+    this.now = (await this.page.readSale(this.sale.contract).catch(() => undefined)) ?? this.now;
+  }
+
+  /** Gives the edge time to see why a payment has failed: the sale has closed, or another payment has got the pass. */
+  async awaitCause(): Promise<void> {
+    for (let i = 0; i < causeChecks && this.isAwaited() && !this.whyOver(); i++) {
+      if (i > 0) await pause();
+      await this.refresh();
     }
   }
 
-  /** Whether the page still waits for this purchase. */
-  isShown(): boolean {
-    return Purchase.current === this && this.checkout.isWaiting();
-  }
-
-  /** The sale as it is now. */
-  private get now(): SaleOffer {
-    const { chain, contract } = this.sale;
-    return this.checkout.sales()?.find((s) => s.chain === chain && s.contract === contract) ?? this.sale;
-  }
-
-  /** Whether the sale has closed without giving this wallet a pass. */
-  private isOver(): boolean {
-    return !this.now.open && this.now.taken === this.sale.taken;
-  }
-
-  private whyOver(): string {
+  /** Empty unless the sale has closed without giving this wallet a pass. */
+  whyOver(): string {
+    if (this.now.open || this.now.taken > this.sale.taken) return '';
     return this.now.sold >= this.now.supply ? t('The passes have just sold out.') : t('The sale has just ended.');
   }
 
-  private async whyReverted(): Promise<string> {
-    for (let i = 0; i < causeChecks && !this.isOver(); i++) {
-      if (i > 0) await pause();
-      await this.checkout.refresh();
-    }
-    const cause = this.isOver() ? this.whyOver() : t('The purchase did not go through.');
-    return together(cause, t('You paid only the network fee.'));
+  /** There may never be one: a Safe returns another hash, and speeding up changes it. */
+  async receipt(hash: string | undefined): Promise<Receipt | undefined> {
+    return hash ? await this.read<Receipt>('eth_getTransactionReceipt', hash) : undefined;
   }
 
-  private async hasReverted(hash: string): Promise<boolean> {
-    const receipt = await this.read<{ status?: string }>('eth_getTransactionReceipt', hash);
-    return Number(receipt?.status ?? 1) === 0;
+  /** Base gives receipts before their block exists, and the block can still turn out otherwise. */
+  async isInBlock({ blockHash, blockNumber }: Receipt): Promise<boolean> {
+    if (Number(blockHash) === 0) return false;
+    const head = await this.read<string>('eth_blockNumber');
+    return !head || Number(head) >= Number(blockNumber ?? 0);
   }
 
-  /** The hash of a transaction that is not mined yet. Phones often reload the page while the wallet app is in front. */
-  private async pending(kind: Kind): Promise<string | undefined> {
-    const hash = this.withStorage(kind, (s, key) => s.getItem(key));
-    if (!hash) return undefined;
-    const sent = await this.read<{ blockNumber?: string | null }>('eth_getTransactionByHash', hash);
-    return sent && !sent.blockNumber ? hash : undefined;
+  async hasReverted(hash: string | undefined): Promise<boolean> {
+    const receipt = await this.receipt(hash);
+    return !!receipt && Number(receipt.status ?? 1) === 0 && (await this.isInBlock(receipt));
   }
 
   /** Reads the chain through the wallet. Many that are connected by WalletConnect cannot do that. */
-  private async read<T>(method: string, hash: string): Promise<T | undefined> {
-    if (!this.readsReceipts) return undefined;
+  async read<T>(method: string, ...params: string[]): Promise<T | undefined> {
+    if (!this.readsChain) return undefined;
     try {
-      const unanswered = new Promise((done) => setTimeout(done, 4 * askEvery));
-      return ((await Promise.race([this.wallet.request?.(method, [hash]), unanswered])) as T | null) ?? undefined;
+      return (
+        ((await Promise.race([this.wallet.request?.(method, params), pause(walletTimeout)])) as T | null) ?? undefined
+      );
     } catch (e) {
-      if (e instanceof WalletError && e.why === 'unsupported') this.readsReceipts = false;
+      const isUnsupported = e instanceof WalletError && e.why === 'unsupported';
+      if (isUnsupported && method === 'eth_getTransactionReceipt') this.readsChain = false;
       return undefined;
-    }
-  }
-
-  private withStorage<T>(kind: Kind, use: (s: Storage, key: string) => T): T | undefined {
-    try {
-      return use(sessionStorage, `streamgate:${kind}:${this.sale.chain}:${this.sale.contract}:${this.account}`);
-    } catch {
-      return undefined; // the browser keeps nothing
     }
   }
 }
