@@ -37,6 +37,7 @@ groups:
       - test
       - lint
       - check-generated
+      - check-client
       - test-go
       - test-race-payments
       - test-payments-short
@@ -213,6 +214,14 @@ suites:
       web/check.sh
       web/client/check.sh
       go test -vet=off ./origin/api ./internal/cli -run TestGenerated
+
+  - name: check-client
+    about: compare the types of the TypeScript client with those of each release
+    tier: test-all
+    needs: [setup-web]
+    machine: shared
+    once: true
+    run: node --test web/client/compat/released.test.mjs
 
   - name: lint-web
     about: TypeScript's types, and Biome
@@ -451,7 +460,7 @@ suites:
     run: test/interop/tus/run.sh
 
   - name: test-client
-    about: install the TypeScript client in an empty project and use it with a real origin; a minute
+    about: install the TypeScript client in an empty project and run old and new programs with a real origin; a minute
     tier: test-all
     needs: [setup-web, build]
     machine: shared

@@ -3,6 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import openapiTS, { astToString } from 'openapi-typescript';
+import { compatible, writePins } from './compat/declarations.mjs';
 
 const out = process.argv[2] ?? new URL('package', import.meta.url).pathname;
 const source = new URL('../../origin/api/openapi.json', import.meta.url);
@@ -35,7 +36,9 @@ for (const [path, methods] of Object.entries(api.paths)) {
 const note = '// Made by generate.mjs from the description of the API. Do not edit.\n';
 const names = Object.keys(routes).sort();
 const lists = names.filter((n) => routes[n].items);
-writeFileSync(join(out, 'schema.d.ts'), note + astToString(await openapiTS(source, { emptyObjectsUnknown: true })));
+const declarations = astToString(await openapiTS(source, { emptyObjectsUnknown: true }));
+writeFileSync(join(out, 'schema.d.ts'), note + compatible(api, declarations));
+writePins(out, note);
 writeFileSync(join(out, 'routes.js'), `${note}export const routes = {\n${names.map((n) => `  ${n}: ${JSON.stringify(routes[n])},\n`).join('')}};\n`);
 writeFileSync(
   join(out, 'routes.d.ts'),

@@ -1,4 +1,8 @@
 // Made by generate.mjs from the description of the API. Do not edit.
+/** A pin adds the releases whose new values it hides, and token_sales if its own release has them. */
+export interface Pin {}
+type Since<Release, Value> = Release extends keyof Pin ? never : Value;
+type CoinPrice = "token_sales" extends keyof Pin ? unknown : { price_wei: string };
 export interface paths {
     "/v1/archives": {
         parameters: {
@@ -4879,7 +4883,7 @@ export interface components {
             next_page_token?: string;
         };
         /** @enum {string} */
-        EventType: "access.granted" | "access.denied" | "access.revoked" | "access.restored" | "viewing.started" | "viewing.ended" | "viewing.moved" | "viewing.idle" | "viewing.resumed" | "video.created" | "upload.completed" | "video.ready" | "video.errored" | "video.published" | "video.unpublished" | "video.deleted" | "gate.updated" | "live.started" | "live.interrupted" | "live.ended" | "pass.claimed" | "pass.moved" | "pass.taken_back" | "pass.kept" | "pass.failed" | "order.paid" | "order.renewed" | "order.refunded" | "order.disputed" | "order.unfulfilled";
+        EventType: "access.granted" | "access.denied" | "access.revoked" | "access.restored" | Since<"0.5", "viewing.started"> | "viewing.ended" | Since<"0.3", "viewing.moved"> | Since<"0.4", "viewing.idle"> | Since<"0.4", "viewing.resumed"> | "video.created" | "upload.completed" | "video.ready" | "video.errored" | "video.published" | "video.unpublished" | "video.deleted" | "gate.updated" | Since<"0.4", "live.started"> | Since<"0.4", "live.interrupted"> | Since<"0.4", "live.ended"> | Since<"0.4", "pass.claimed"> | Since<"0.4", "pass.moved"> | Since<"0.4", "pass.taken_back"> | Since<"0.4", "pass.kept"> | Since<"0.5", "pass.failed"> | Since<"0.5", "order.paid"> | Since<"0.5", "order.renewed"> | Since<"0.5", "order.refunded"> | Since<"0.5", "order.disputed"> | Since<"0.5", "order.unfulfilled">;
         /** @description Something that happened to a video or a viewer. */
         Event: {
             /** @description Ids sort by the time at which the origin got the event. */
@@ -5249,7 +5253,7 @@ export interface components {
         /** @description Something that gives access or directs money. */
         Grant: {
             /** @enum {string} */
-            kind: "claim_link" | "invitation" | "key" | "login_link" | "member" | "node" | "node_invitation" | "offer_link" | "preview" | "recovered_passkey" | "recovery_link" | "royalty" | "sale" | "stream_key" | "stripe_account" | "studio_session" | "upload_link" | "viewer_link" | "viewer_session" | "webhook";
+            kind: Since<"0.4", "claim_link"> | "invitation" | "key" | "login_link" | "member" | "node" | "node_invitation" | "offer_link" | "preview" | Since<"0.5", "recovered_passkey"> | Since<"0.5", "recovery_link"> | "royalty" | "sale" | Since<"0.4", "stream_key"> | "stripe_account" | "studio_session" | "upload_link" | "viewer_link" | "viewer_session" | "webhook";
             id: string;
             /** @description A name or title, a webhook's URL, a node's roles, or a viewer's external_id. */
             name?: string;
@@ -5632,7 +5636,7 @@ export interface components {
              * @description Missing if the origin does not know who minted it.
              * @enum {string}
              */
-            source?: "gift" | "link" | "sale" | "card";
+            source?: "gift" | "link" | "sale" | Since<"0.6", "card">;
             order_id?: string;
             /** @enum {string} */
             state: "arriving" | "failed" | "held" | "expired" | "renewing" | "taking_back" | "gone";
@@ -5673,7 +5677,7 @@ export interface components {
             };
         };
         /** @description A sale, as its creator follows it. */
-        PassSale: {
+        PassSale: CoinPrice & {
             contract: components["schemas"]["Address"];
             /** @description The only account that can collect the money. */
             creator: components["schemas"]["Address"];
@@ -6074,7 +6078,7 @@ export interface components {
             contract: components["schemas"]["Address"];
         };
         /** @description A sale of passes, with the transactions that end it and collect its money. */
-        Sale: {
+        Sale: CoinPrice & {
             chain: number;
             contract: components["schemas"]["Address"];
             /** @description The contract whose passes are sold. */

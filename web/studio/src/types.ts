@@ -1,4 +1,5 @@
 // What the API answers, as far as the studio reads it.
+import type {} from '../../client/package/pin-latest';
 import type { components } from '../../client/package/schema';
 
 type Schemas = components['schemas'];
