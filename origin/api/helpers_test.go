@@ -50,6 +50,7 @@ import (
 	"github.com/streamgate/streamgate/origin/rest/resttest"
 	"github.com/streamgate/streamgate/origin/shop/label"
 	"github.com/streamgate/streamgate/origin/shop/loss"
+	"github.com/streamgate/streamgate/origin/shop/passes"
 	"github.com/streamgate/streamgate/origin/shop/moneygrant"
 	"github.com/streamgate/streamgate/origin/store"
 	"github.com/streamgate/streamgate/origin/store/storetest"
@@ -89,6 +90,7 @@ type origin struct {
 	statistics *statistics.Store
 	viewings   *viewing.Store
 	webhooks   *webhook.Hooks
+	claims     passes.Claims
 }
 
 func open(t *testing.T, cl cluster) *origin {
@@ -144,6 +146,7 @@ func (w *origin) serve(db *kv.DB, m *rest.Metrics, cl cluster) {
 	allSeries := series.New(w.catalog, w.videos, zap.NewNop())
 	labels := label.NewStore(db)
 	collections := w.passes(db, labels)
+	w.claims = collections.Claims
 	directory := w.customers(db, cl, collections, labels)
 	byCard := w.cards(db, collections)
 	losses := &loss.Counter{Videos: w.catalog.Promised, SeriesGate: allSeries.Gate, ParseGate: parseGate, Customers: directory.Current,

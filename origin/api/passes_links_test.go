@@ -12,6 +12,7 @@ const crewLinks = crewPath + "/claim_links"
 type linkAnswer struct {
 	URL, State, Name string
 	Order            string `json:"order_id"`
+	Token            string `json:"token_id"`
 }
 
 func (w *origin) link(body string, headers ...string) (out linkAnswer) {

@@ -98,3 +98,20 @@ func TestUnclaimedOrderCanBeErased(t *testing.T) {
 		}
 	}
 }
+
+func TestRepeatedRequestForAnErasedOrderSendsNoEmail(t *testing.T) {
+	w := open(t, cluster{})
+	const request = `{"order_id":"1001","name":"Ida","mail":"ida@yard.example"}`
+	first := w.link(request)
+	w.want(204, nil, "POST", crewLinks+":erase", `{"token_id":"`+first.Token+`"}`)
+
+	if again := w.link(request); again.URL != first.URL {
+		t.Errorf("the link was %s, and is %s", first.URL, again.URL)
+	}
+	for _, query := range []string{"?mail=true&dry_run=true", "?mail=true"} {
+		w.wantProblem(200, `"emails":0`, "POST", crewLinks+":import"+query, "order id,email\n1001,ida@yard.example\n")
+	}
+	if got := w.mailed(); len(got) != 0 {
+		t.Errorf("emails for %q", got)
+	}
+}

@@ -164,7 +164,7 @@ func overRPC(w *origin, c schema.Call, message, bearer string) response {
 // rpcCodes has the code that clients get for each type of problem.
 var rpcCodes = map[string]connect.Code{"invalid": connect.CodeInvalidArgument, "unauthorized": connect.CodeUnauthenticated, "forbidden": connect.CodePermissionDenied,
 	"not-found": connect.CodeNotFound, "conflict": connect.CodeFailedPrecondition, "unsupported": connect.CodeInvalidArgument, "unavailable": connect.CodeUnavailable,
-	"internal": connect.CodeInternal}
+	"internal": connect.CodeInternal, "denied": connect.CodePermissionDenied}
 
 func refusalOf(t *testing.T, c schema.Call, err error) (out response) {
 	t.Helper()

@@ -27,8 +27,11 @@ type orderBody struct {
 	*mail.Status       // nil unless its link was to be sent by email
 }
 
-func (s *Handlers) orderOf(o passes.Order) orderBody {
-	return orderBody{o, o.Phase == passes.PhaseBurning || o.Phase == passes.PhaseNotBurnt, s.mailStatus(o)}
+// orderOf describes an order to the caller. sent has the names and addresses of the request.
+func (s *Handlers) orderOf(r *http.Request, o passes.Order, sent ...string) orderBody {
+	status := s.mailStatus(o) // it depends on the address
+	o.Name, o.Email = disclose(r, o.Name, sent...), disclose(r, o.Email, sent...)
+	return orderBody{o, o.Phase == passes.PhaseBurning || o.Phase == passes.PhaseNotBurnt, status}
 }
 
 func (s *Handlers) mailStatus(o passes.Order) *mail.Status {
@@ -45,8 +48,8 @@ type claimLink struct {
 	Warning string `json:"warning,omitempty"`
 }
 
-func (s *Handlers) linkOf(r *http.Request, o passes.Order) claimLink {
-	return claimLink{orderBody: s.orderOf(o), URL: s.PageURL(r) + "claim#" + o.Secret}
+func (s *Handlers) linkOf(r *http.Request, o passes.Order, sent ...string) claimLink {
+	return claimLink{orderBody: s.orderOf(r, o, sent...), URL: s.PageURL(r) + "claim#" + o.Secret}
 }
 
 type newLinkRequest struct {
@@ -73,7 +76,12 @@ func (s *Handlers) makeClaimLink(w http.ResponseWriter, r *http.Request, contrac
 		in.Email = address
 	}
 
-	in.ID = s.Cards.PassOrder(contract, in.ID)
+	id, err := s.linkableOrder(r, contract, in.ID)
+	if err != nil {
+		return err
+	}
+
+	in.ID = id
 	if in.Again && in.Lasts == 0 && in.PaidUntil.IsZero() {
 		in.PaidUntil = s.Cards.OwedUntil(contract, in.ID)
 	}
@@ -82,8 +90,8 @@ func (s *Handlers) makeClaimLink(w http.ResponseWriter, r *http.Request, contrac
 		return err
 	}
 
-	// A shop repeats its webhooks, also after a refund or after the creator has replaced the link.
-	if address != "" && canBeMailed(made[0]) && !made[0].Withheld {
+	// A shop repeats its webhooks, also after a refund or an erasure, or after the creator has replaced the link.
+	if address != "" && canBeMailed(made[0]) && !made[0].Withheld && !isErased(made[0]) {
 		if made[0].Replaced { // it keeps the address that the creator gave it
 			address = ""
 		}
@@ -93,7 +101,7 @@ func (s *Handlers) makeClaimLink(w http.ResponseWriter, r *http.Request, contrac
 	}
 
 	notePass(r, contract, "token_id", made[0].Token)
-	out := s.linkOf(r, made[0])
+	out := s.linkOf(r, made[0], in.ID, in.Name, in.Email)
 	if made[0].State == passes.OrderOpen {
 		out.Warning = s.Passes.Payments.LinksWarning(contract)
 	}
@@ -114,18 +122,23 @@ func (s *Handlers) cancelClaimLink(w http.ResponseWriter, r *http.Request, contr
 	}
 
 	notePass(r, contract, "token_id", o.Token)
-	return rest.Send(w, http.StatusOK, s.orderOf(o))
+	return rest.Send(w, http.StatusOK, s.orderOf(r, o, in.ID))
 }
 
 // replaceClaimLink answers POST /v1/passes/{contract}/claim_links:replace {order_id}.
 func (s *Handlers) replaceClaimLink(w http.ResponseWriter, r *http.Request, contract model.Address, in orderRequest) error {
-	o, err := s.Passes.Orders.Replace(contract, account.CallerOf(r.Context()).Maker(), s.Cards.PassOrder(contract, in.ID))
+	id, err := s.linkableOrder(r, contract, in.ID)
+	if err != nil {
+		return err
+	}
+
+	o, err := s.Passes.Orders.Replace(contract, account.CallerOf(r.Context()).Maker(), id)
 	if err != nil {
 		return err
 	}
 
 	notePass(r, contract, "token_id", o.Token)
-	return rest.Send(w, http.StatusOK, s.linkOf(r, o))
+	return rest.Send(w, http.StatusOK, s.linkOf(r, o, in.ID))
 }
 
 type eraseRequest struct {
@@ -176,7 +189,7 @@ func (s *Handlers) listClaimLinks(w http.ResponseWriter, r *http.Request, contra
 
 	orders := make([]orderBody, len(page))
 	for i, o := range page {
-		orders[i] = s.orderOf(o)
+		orders[i] = s.orderOf(r, o)
 	}
 
 	more := map[string]any{"counts": counts}

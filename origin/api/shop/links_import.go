@@ -92,15 +92,16 @@ func (s *Handlers) importClaimLinks(w http.ResponseWriter, r *http.Request, cont
 		return err
 	}
 
-	matches, err := s.matchOrders(contract, &out)
+	matches, err := s.matchOrders(r, contract, &out)
 	if err != nil {
 		return err
 	}
 
-	out.noticeKeptTerms(matches, in.lasts)
+	matches = s.dropPrivateLinks(r, &out, matches)
+	out.noticeKeptTerms(r, matches, in.lasts)
 	wanted := make([]passes.NewOrder, len(out.Listed))
 	for i, o := range out.Listed {
-		wanted[i] = passes.NewOrder{ID: o.ID, Name: o.Name, Email: o.Email, Lasts: in.lasts, PaidUntil: o.PaidUntil}
+		wanted[i] = passes.NewOrder{ID: matches[i].ID, Name: o.Name, Email: o.Email, Lasts: in.lasts, PaidUntil: o.PaidUntil}
 	}
 
 	var made []passes.Order
@@ -142,7 +143,7 @@ func (s *Handlers) importClaimLinks(w http.ResponseWriter, r *http.Request, cont
 }
 
 // matchOrders fills in out.Listed, and notes where the list and the collection disagree.
-func (s *Handlers) matchOrders(contract model.Address, out *importAnswer) ([]passes.Match, error) {
+func (s *Handlers) matchOrders(r *http.Request, contract model.Address, out *importAnswer) ([]passes.Match, error) {
 	c, err := s.Passes.Collections.Get(contract)
 	if err != nil {
 		return nil, err
@@ -161,7 +162,7 @@ func (s *Handlers) matchOrders(contract model.Address, out *importAnswer) ([]pas
 	inUse := map[string]bool{}
 	for i, m := range matches {
 		o := listedOrder{Order: paid[i]}
-		o.ID = m.ID
+		o.ID = discloseID(r, m.ID, paid[i])
 		if c.Lasts == 0 {
 			o.PaidUntil = time.Time{}
 		}
@@ -185,7 +186,7 @@ func (s *Handlers) matchOrders(contract model.Address, out *importAnswer) ([]pas
 
 // noticeKeptTerms notes existing orders that do not get the validity or the address that the import asks for. lasts is 0
 // if it asks for no validity.
-func (a *importAnswer) noticeKeptTerms(matches []passes.Match, lasts int64) {
+func (a *importAnswer) noticeKeptTerms(r *http.Request, matches []passes.Match, lasts int64) {
 	for i, m := range matches {
 		listed, known := a.Listed[i].Order, m.Order
 		if known == nil || known.IsCancelled() {
@@ -199,7 +200,7 @@ func (a *importAnswer) noticeKeptTerms(matches []passes.Match, lasts int64) {
 			a.notice(listed, "its link was replaced, so no email is sent and it has no address in the file of links: send the new link separately")
 		}
 		if known.Replaced && known.Email != "" && listed.Email != "" && !strings.EqualFold(listed.Email, known.Email) {
-			a.notice(listed, "its link was replaced or issued again, so the order keeps the address "+known.Email)
+			a.notice(listed, "its link was replaced or issued again, so the order keeps the address "+cmp.Or(disclose(r, known.Email), "that it has"))
 		}
 	}
 }
@@ -242,9 +243,12 @@ func (s *Handlers) linksFile(r *http.Request, listed []listedOrder, made []passe
 		if t := cmp.Or(listed[i].RenewedUntil, listed[i].PaidUntil); !t.IsZero() {
 			until = t.Format(time.RFC3339)
 		}
+
+		sent := []string{listed[i].ID, listed[i].Name, listed[i].Email}
+		name := cmp.Or(listed[i].Name, disclose(r, o.Name, sent...))
+		address := disclose(r, recipientOf(o, listed[i].Email), sent...)
 		csv = fmt.Appendf(csv, "%s,%s,%s,%s,%s,%s\r\n",
-			textfile.Cell(cmp.Or(listed[i].Name, o.Name)), textfile.LaterCell(listed[i].ID), s.linkOf(r, o).URL, o.State,
-			textfile.LaterCell(recipientOf(o, listed[i].Email)), until)
+			textfile.Cell(name), textfile.LaterCell(listed[i].ID), s.linkOf(r, o).URL, o.State, textfile.LaterCell(address), until)
 	}
 	return string(csv)
 }

@@ -34,6 +34,9 @@ func (s *Handlers) checkRecipient(address string) error {
 // canBeMailed reports whether the link of an order leads anywhere.
 func canBeMailed(o passes.Order) bool { return !o.IsCancelled() && o.State != passes.OrderEnded }
 
+// isErased reports whether an order has lost its person for good, and so takes no address.
+func isErased(o passes.Order) bool { return o.ID == "" }
+
 // mailLink sends the link of an order to an address, or to the one that it has.
 func (s *Handlers) mailLink(contract model.Address, id, address string, again bool) (passes.Order, error) {
 	const op = "origin/api/shop.mailLink"
@@ -68,13 +71,18 @@ func (s *Handlers) mailClaimLink(w http.ResponseWriter, r *http.Request, contrac
 		}
 	}
 
-	o, err := s.mailLink(contract, s.Cards.PassOrder(contract, in.ID), in.Mail, true)
+	id, err := s.linkableOrder(r, contract, in.ID)
+	if err != nil {
+		return err
+	}
+
+	o, err := s.mailLink(contract, id, in.Mail, true)
 	if err != nil {
 		return err
 	}
 
 	notePass(r, contract, "token_id", o.Token)
-	return rest.Send(w, http.StatusAccepted, s.orderOf(o))
+	return rest.Send(w, http.StatusAccepted, s.orderOf(r, o, in.ID, in.Mail))
 }
 
 // mailListed sends the unused links of an import, and notes the entries that cannot get theirs. made is nil in a dry run.
@@ -83,13 +91,13 @@ func (s *Handlers) mailListed(out *importAnswer, matches []passes.Match, made []
 	out.Notes = slices.DeleteFunc(out.Notes, func(n textfile.Note) bool { return n.Reason == walletlist.NoEmail })
 	var orders []passes.Order
 	for i, listed := range out.Listed {
-		o := passes.Order{State: passes.OrderOpen}
+		o := passes.Order{ID: listed.ID, State: passes.OrderOpen}
 		if made != nil {
 			o = made[i]
 		} else if known := matches[i].Order; known != nil && known.State != passes.OrderEnded {
 			o = *known
 		}
-		if made == nil {
+		if made == nil && !isErased(o) {
 			o.Email = cmp.Or(listed.Email, o.Email)
 		}
 		switch status := s.Mail.StatusOf(o); {

@@ -227,3 +227,41 @@ func TestNobodyCanFloodAMailbox(t *testing.T) {
 		}
 	}
 }
+
+// Whoever may change the address of an order need not be allowed to read its name.
+func TestANewMailboxDoesNotLearnTheName(t *testing.T) {
+	link := func(o *origin, n passes.NewOrder) passes.Order {
+		n.ID = "1001"
+		made, err := o.orders.Orders.Links(course, account.Maker{}, n)
+		must(t, err)
+		return made[0]
+	}
+
+	const other = "other@yard.example"
+	for name, c := range map[string]struct {
+		change   func(*origin)
+		greeting string
+	}{
+		"same address":  {func(o *origin) { o.order("1001", "Ida@yard.example") }, "Hello Ida,"},
+		"with the name": {func(o *origin) { link(o, passes.NewOrder{Name: "Ida", Email: other}) }, "Hello Ida,"},
+		"repeated":      {func(o *origin) { o.order("1001", other) }, "Hello,"},
+		"emailed": {func(o *origin) {
+			_, err := o.orders.Buyers.TrustMailbox(course, "1001", other)
+			must(t, err)
+		}, "Hello,"},
+		"issued again": {func(o *origin) {
+			_, err := o.orders.Orders.Cancel(t.Context(), course, "1001")
+			must(t, err)
+			link(o, passes.NewOrder{Email: other, Again: true})
+		}, "Hello,"},
+	} {
+		o := open(t, 100)
+		link(o, passes.NewOrder{Name: "Ida", Email: "ida@yard.example"})
+		c.change(o)
+
+		o.mail(o.order("1001", ""))
+		if o.sendFor(time.Hour) != 1 || !strings.HasPrefix(o.box.Messages()[0].Text, c.greeting) {
+			t.Errorf("%s: %+v", name, o.box.Messages())
+		}
+	}
+}

@@ -53,7 +53,7 @@ func (o *Outbox) compose(e entry) (_ relay.Message, obsolete string) {
 	brand, origin := o.cfg.Brand(), o.cfg.PublicURL
 	u, _ := url.Parse(origin) // the configuration was validated
 	l := &letter{site: cmp.Or(brand.Name, u.Hostname()), origin: origin}
-	l.add("%s,", strings.TrimSpace("Hello "+order.Name))
+	l.add("%s,", strings.TrimSpace("Hello "+order.Addressee))
 	switch e.Kind {
 	case linkKind:
 		if e.Edition != editionOf(order.Order) {

@@ -25,6 +25,7 @@ type Purchase struct {
 	PassName    string
 	Recoverable bool
 	RecoveredAt time.Time
+	Addressee   string // the name for a greeting; may be empty
 }
 
 // linkAt needs s.mu.
@@ -46,6 +47,9 @@ func purchases(all []link) []Purchase {
 	for i, l := range all {
 		out[i] = Purchase{Order: l.collection.view(l.order), PassName: l.collection.Name,
 			Recoverable: l.isRecoverable(), RecoveredAt: l.order.RecoveredAt}
+		if !l.order.Readdressed {
+			out[i].Addressee = l.order.Name
+		}
 	}
 	return out
 }
@@ -96,9 +100,11 @@ func (s Buyers) TrustMailbox(contract model.Address, id, address string) (Order,
 	if was == nil {
 		return Order{}, fault.At(op, fault.NotFound, "/order_id", "no such order")
 	}
+
 	o := *was
 	o.Withheld = false
 	if o.ID != "" { // an erased order stays erased
+		o.Readdressed = o.isReaddressedAfter(n)
 		o.Email = cmp.Or(n.Email, o.Email)
 	}
 	if was.Withheld || was.Email != o.Email {

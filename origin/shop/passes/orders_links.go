@@ -69,14 +69,18 @@ func (s Orders) Links(contract model.Address, by account.Maker, wanted ...NewOrd
 			continue
 		}
 		seen[o.Key] = true
+
 		var records []record
 		if known && n.Again && c.isCancelled(&o) {
 			if records, err = c.setAside(o); err != nil {
 				return nil, fault.Wrap(op, err)
 			}
+			readdressed := n.Name == "" && o.isReaddressedAfter(n)
 			n.Name, n.Email = cmp.Or(n.Name, o.Name), cmp.Or(n.Email, o.Email)
 			o, known = c.newOrder(n.ID, o.Generation, used), false
+			o.Readdressed = readdressed
 		}
+
 		changed := c.setTerms(&o, n, known)
 		wasRevoked := o.Ended && c.passes[o.Number] == nil
 		if !known || wasRevoked {
@@ -112,6 +116,9 @@ func (c *collection) setTerms(o *order, n NewOrder, known bool) (changed bool) {
 	// The link may have been replaced because a stranger reads the old mailbox, and shops repeat their requests.
 	keepsAddress := known && o.Generation > 1 && o.email() != ""
 	if n.Email != "" && !isErased && !keepsAddress && n.Email != o.Email && !strings.EqualFold(n.Email, o.ID) {
+		if known {
+			o.Readdressed = o.isReaddressedAfter(n)
+		}
 		o.Email = n.Email
 		changed = true
 	}
@@ -125,6 +132,14 @@ func (c *collection) setTerms(o *order, n NewOrder, known bool) (changed bool) {
 		changed = true
 	}
 	return changed
+}
+
+// isReaddressedAfter returns the order's Readdressed for when it has taken the address of a request.
+func (o *order) isReaddressedAfter(n NewOrder) bool {
+	if n.Email == "" || strings.EqualFold(n.Email, o.email()) {
+		return o.Readdressed
+	}
+	return n.Name != o.Name
 }
 
 // hasLapsed reports whether the paid period of an order ended before it was claimed.
