@@ -60,7 +60,7 @@ func ProblemOf(err error) Problem {
 	if k != Internal {
 		p.Detail = Public(err)
 	}
-	return p
+	return p.shortened()
 }
 
 // Bounds of Retry-After in seconds. The value is random, so that clients that were rejected
@@ -80,7 +80,7 @@ func retryAfter(h http.Header, from, to int) {
 
 // WriteProblem sends p as application/problem+json, uncacheable. 503 and 429 get a
 // Retry-After of 1 to 3 s, unless the header is already set.
-func WriteProblem(w http.ResponseWriter, p Problem) { WriteProblemWith(w, p.Status, p) }
+func WriteProblem(w http.ResponseWriter, p Problem) { WriteProblemWith(w, p.Status, p.shortened()) }
 
 // WriteProblemWith is WriteProblem for a problem with members of its own, in a struct that has a
 // Problem embedded.

@@ -2,11 +2,13 @@ package rpc
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 
 	"google.golang.org/protobuf/encoding/protojson"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/origin/api/schema"
 )
 
@@ -45,5 +47,8 @@ func (codec) Unmarshal(raw []byte, v any) error {
 	if !is {
 		return fmt.Errorf("%T is not a message", v)
 	}
-	return protojson.Unmarshal(raw, m)
+	if err := protojson.Unmarshal(raw, m); err != nil {
+		return errors.New(fault.Shorten(err.Error()))
+	}
+	return nil
 }

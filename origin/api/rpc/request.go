@@ -16,6 +16,7 @@ import (
 	"google.golang.org/protobuf/types/dynamicpb"
 
 	"github.com/streamgate/streamgate/internal/client"
+	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/net/httprule"
 	"github.com/streamgate/streamgate/origin/api/schema"
 )
@@ -29,7 +30,7 @@ func request(ctx context.Context, c schema.Call, m *dynamicpb.Message) (*http.Re
 	file := takeFile(c, m)
 	object, err := schema.Object(m)
 	if err != nil {
-		return nil, connect.NewError(connect.CodeInvalidArgument, err)
+		return nil, connect.NewError(connect.CodeInvalidArgument, errors.New(fault.Shorten(err.Error())))
 	}
 	path := c.Path
 	for _, name := range c.Names() {

@@ -122,7 +122,8 @@ func (s *Server) Or(next http.Handler) http.Handler {
 		if !known {
 			if r.Method == http.MethodPost && s.isOurs(r) {
 				// Over gRPC, 404 would reach people as "unexpected HTTP status".
-				_ = s.refusal.Write(w, r, connect.NewError(connect.CodeUnimplemented, errors.New("no such call: "+r.URL.Path))) // the client may be gone
+				unknown := errors.New("no such call: " + fault.Shorten(r.URL.Path))
+				_ = s.refusal.Write(w, r, connect.NewError(connect.CodeUnimplemented, unknown)) // the client may be gone
 				return
 			}
 			next.ServeHTTP(w, r)
