@@ -3,26 +3,36 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { next, released } from './releases.mjs';
 
-/** The only enums in answers that may grow, with the values that each release has added. */
+/** Marks values that programs could use before there were pins. */
+const unpinned = true;
+
+/** The only enums in answers that may grow, with the values that each release has added. New ones need a pin. */
 export const growing = {
   EventType: [
-    ['0.3', 'viewing.moved'],
+    ['0.3', 'viewing.moved', unpinned],
     [
       '0.4',
       'viewing.idle viewing.resumed live.started live.interrupted live.ended pass.claimed pass.moved pass.taken_back pass.kept',
+      unpinned,
     ],
-    ['0.5', 'viewing.started pass.failed order.paid order.renewed order.refunded order.disputed order.unfulfilled'],
+    [
+      '0.5',
+      'viewing.started pass.failed order.paid order.renewed order.refunded order.disputed order.unfulfilled',
+      unpinned,
+    ],
   ],
   'Grant.kind': [
-    ['0.4', 'claim_link stream_key'],
-    ['0.5', 'recovered_passkey recovery_link'],
+    ['0.4', 'claim_link stream_key', unpinned],
+    ['0.5', 'recovered_passkey recovery_link', unpinned],
+    ['0.6', 'offer_link royalty sale stripe_account'],
   ],
-  'PassHolder.source': [['0.6', 'card']],
+  'PassHolder.source': [['0.6', 'card', unpinned]],
 };
 
 const preamble = `/** A pin adds the releases whose new values it hides, and token_sales if its own release has them. */
 export interface Pin {}
 type Since<Release, Value> = Release extends keyof Pin ? never : Value;
+type PinnedSince<Release, Value> = keyof Pin extends never ? never : Since<Release, Value>;
 type CoinPrice = "token_sales" extends keyof Pin ? unknown : { price_wei: string };
 `;
 
@@ -44,8 +54,9 @@ function withReleases(api, declarations) {
     const values = (member ? schema.properties[member] : schema).enum;
 
     const marked = values.map((value) => {
-      const [release] = additions.find(([, added]) => added.split(' ').includes(value)) ?? [];
-      return release ? `Since<"${release}", "${value}">` : `"${value}"`;
+      const [release, , isUnpinned] = additions.find(([, added]) => added.split(' ').includes(value)) ?? [];
+      const wrapper = isUnpinned ? 'Since' : 'PinnedSince';
+      return release ? `${wrapper}<"${release}", "${value}">` : `"${value}"`;
     });
     const plain = values.map((value) => `"${value}"`);
     const declaration = new RegExp(`(^ {8}${type}: .*?)${plain.join(' \\| ')};`, 'ms');

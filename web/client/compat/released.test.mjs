@@ -15,7 +15,7 @@ cpSync(new URL('../package', import.meta.url), today, { recursive: true });
 const clientOf = (release) => extractClient(release, join(work, release));
 
 for (const release of released) {
-  test(`programs for ${release} compile with today's client`, () => {
+  test(`programs for ${release} compile with today's client and their pin`, () => {
     const breaks = breaksBetween(clientOf(release), today, release);
     assert.ok(
       breaks.length === 0,
@@ -23,6 +23,11 @@ for (const release of released) {
     );
   });
 }
+
+test('without a pin, the previous release differs only in a value that is older than pins', () => {
+  const known = released.at(-1) === '0.5' ? ['Answer.listPassHolders.holders.source can now be "card"'] : [];
+  assert.deepEqual(breaksBetween(clientOf(released.at(-1)), today), known);
+});
 
 test('the manual names each enum that may grow', () => {
   const manual = readFileSync(new URL('../../../docs/integration.md', import.meta.url), 'utf8');

@@ -1,5 +1,5 @@
 // Compares everything that two builds of the client export.
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
 import { Comparison, READ, WRITE } from './compare.mjs';
@@ -58,7 +58,8 @@ function exportsOf(program, file) {
 /** Lists what compiles with the client in one folder, but not with that in another. It writes a file into each. `pin` is a release. */
 export function breaksBetween(oldFolder, newFolder, pin) {
   const surfaces = [oldFolder, newFolder].map(writeSurface);
-  const program = ts.createProgram(pin ? [...surfaces, join(newFolder, `pin-${pin}.d.ts`)] : surfaces, options);
+  const pins = pin ? [oldFolder, newFolder].map((folder) => join(folder, `pin-${pin}.d.ts`)).filter(existsSync) : []; // they came with 0.6
+  const program = ts.createProgram([...surfaces, ...pins], options);
   const [old, now] = surfaces.map((file) => exportsOf(program, file));
 
   const comparison = new Comparison(program);

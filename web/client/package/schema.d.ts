@@ -2,6 +2,7 @@
 /** A pin adds the releases whose new values it hides, and token_sales if its own release has them. */
 export interface Pin {}
 type Since<Release, Value> = Release extends keyof Pin ? never : Value;
+type PinnedSince<Release, Value> = keyof Pin extends never ? never : Since<Release, Value>;
 type CoinPrice = "token_sales" extends keyof Pin ? unknown : { price_wei: string };
 export interface paths {
     "/v1/archives": {
@@ -5253,7 +5254,7 @@ export interface components {
         /** @description Something that gives access or directs money. */
         Grant: {
             /** @enum {string} */
-            kind: Since<"0.4", "claim_link"> | "invitation" | "key" | "login_link" | "member" | "node" | "node_invitation" | "offer_link" | "preview" | Since<"0.5", "recovered_passkey"> | Since<"0.5", "recovery_link"> | "royalty" | "sale" | Since<"0.4", "stream_key"> | "stripe_account" | "studio_session" | "upload_link" | "viewer_link" | "viewer_session" | "webhook";
+            kind: Since<"0.4", "claim_link"> | "invitation" | "key" | "login_link" | "member" | "node" | "node_invitation" | PinnedSince<"0.6", "offer_link"> | "preview" | Since<"0.5", "recovered_passkey"> | Since<"0.5", "recovery_link"> | PinnedSince<"0.6", "royalty"> | PinnedSince<"0.6", "sale"> | Since<"0.4", "stream_key"> | PinnedSince<"0.6", "stripe_account"> | "studio_session" | "upload_link" | "viewer_link" | "viewer_session" | "webhook";
             id: string;
             /** @description A name or title, a webhook's URL, a node's roles, or a viewer's external_id. */
             name?: string;
