@@ -90,3 +90,13 @@ func Currencies(all []Chain, id model.ChainID) (out []model.Currency) {
 	}
 	return out
 }
+
+// IsUSDC reports whether Circle's USDC has an address on any chain.
+func IsUSDC(a model.Address) bool {
+	for _, token := range usdc() {
+		if strings.EqualFold(token, a.String()) {
+			return true
+		}
+	}
+	return false
+}

@@ -59,6 +59,20 @@ func (d *Decider) Identify(ctx context.Context, chain model.ChainID, all []model
 	return out, nil
 }
 
+// KindOf returns the kind of an address without a watcher. simulate must run creation code in an eth_call.
+func KindOf(a model.Address, simulate func(code []byte) ([]byte, error)) (string, error) {
+	result, err := simulate(inspectCall(a, nil, model.Hash{}).Data)
+	if err != nil {
+		return "", err
+	}
+
+	t, ok := traitsOf(rpc.Result{Data: result})
+	if !ok {
+		return "", fault.New("chain/entitlement.KindOf", fault.Unavailable, "cannot identify the contract at %v", a)
+	}
+	return t.kind(), nil
+}
+
 // describeContract adds what the contract says about itself: name, symbol, supply and decimals.
 func describeContract(f *model.ContractFacts, r []rpc.Result) {
 	text := func(r rpc.Result) string {

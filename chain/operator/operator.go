@@ -109,3 +109,11 @@ func (o *Operator) call(ctx context.Context, to model.Address, data []byte) ([]b
 	}
 	return out, nil
 }
+
+// Simulate runs creation code at the newest block, without a transaction, and returns its result.
+func (o *Operator) Simulate(ctx context.Context, code []byte) ([]byte, error) {
+	ctx, cancel := context.WithTimeout(ctx, callTimeout)
+	defer cancel()
+	out, err := o.client.CallContract(ctx, ethereum.CallMsg{Data: code}, nil)
+	return out, o.callError("chain/operator.Simulate", "call", err)
+}

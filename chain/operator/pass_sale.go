@@ -22,6 +22,13 @@ func (o *Operator) CollectSale(ctx context.Context, contract, to model.Address) 
 	return o.transact(ctx, "operator.CollectSale", contract, sale.CollectData(to), nil)
 }
 
+// IsSale reports whether an address has the code of a sale.
+func (o *Operator) IsSale(ctx context.Context, a model.Address) (bool, error) {
+	code, err := o.codeAt(ctx, common.Address(a))
+	_, isSale := sale.KindOf(code)
+	return isSale, err
+}
+
 // Sale returns the state of a sale for a wallet. The error is NotFound if there is none.
 func (o *Operator) Sale(ctx context.Context, contract model.Address, w model.Wallet) (model.Sale, error) {
 	const op = "chain/operator.Sale"

@@ -26,7 +26,7 @@ Then offer it to refused viewers: streamgate video offer VIDEO --sale CHAIN:CONT
   streamgate contract sell 0x5FbD… --number 50 --price 0.02 --ends 2027-01-01T00:00:00Z --key-file key.hex`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			var err error
-			if what.Pass, what.Creator, err = f.parseTarget(args[0], creator); err != nil {
+			if what.Pass, what.Creator, err = f.parsePayee(args[0], creator); err != nil {
 				return err
 			}
 			if what.Number == 0 {
@@ -150,7 +150,7 @@ func contractCollectCmd(d Deps, f *txFlags) *cobra.Command {
 	cmd := &cobra.Command{Use: "collect SALE", Short: "Send the money of a sale to the signer or another account", Args: cobra.ExactArgs(1),
 		Example: "  streamgate contract collect 0xe7f1… --key-file key.hex\n  streamgate contract collect 0xe7f1… --to 0x7099… --key-file key.hex",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			contract, account, err := f.parseTarget(args[0], to)
+			contract, account, err := f.parsePayee(args[0], to)
 			if err != nil {
 				return err
 			}
@@ -162,4 +162,13 @@ func contractCollectCmd(d Deps, f *txFlags) *cobra.Command {
 		}}
 	cmd.Flags().StringVar(&to, "to", "", "`ADDRESS` that gets the money (default: the signer's)")
 	return cmd
+}
+
+// parsePayee is parseTarget for an account that gets money. It refuses the zero address, which would pass for the default.
+func (f *txFlags) parsePayee(contract, payee string) (c, a model.Address, err error) {
+	c, a, err = f.parseTarget(contract, payee)
+	if err == nil && payee != "" && a.IsZero() {
+		err = kit.Usagef("nobody owns the zero address, so it could never collect the money: name your own wallet")
+	}
+	return c, a, err
 }

@@ -10,6 +10,10 @@ import (
 
 // deployCollection deploys a collection of passes, unless an earlier run has.
 func (op *account) deployCollection(ctx context.Context, what cli.Deploy) (operator.Deployment, error) {
+	if err := checkPayee(ctx, op.Operator, "--owner", what.Profile.Owner); err != nil {
+		return operator.Deployment{}, err
+	}
+
 	if what.Admin.IsZero() {
 		what.Admin = op.Address()
 	}
@@ -52,5 +56,10 @@ func (Verbs) Profile(ctx context.Context, rpc string, contract model.Address) (m
 
 // SetProfile implements cli.Contracts.
 func (Verbs) SetProfile(ctx context.Context, d cli.TxOptions, contract model.Address, p model.PassProfile) (cli.TxResult, error) {
-	return send(ctx, d, contract, func(op *operator.Operator) (model.BlockRef, error) { return op.SetProfile(ctx, contract, p) })
+	return send(ctx, d, contract, func(op *operator.Operator) (model.BlockRef, error) {
+		if err := checkPayee(ctx, op, "--owner", p.Owner); err != nil {
+			return model.BlockRef{}, err
+		}
+		return op.SetProfile(ctx, contract, p)
+	})
 }

@@ -23,9 +23,14 @@ func (Verbs) Sell(ctx context.Context, d cli.TxOptions, what cli.Sell) (cli.TxRe
 		return cli.TxResult{}, err
 	}
 	defer op.Close()
+
+	if err := checkPayee(ctx, op.Operator, "--creator", what.Creator); err != nil {
+		return cli.TxResult{}, err
+	}
 	if what.Creator.IsZero() {
 		what.Creator = op.Address()
 	}
+
 	token, price, err := priceOf(ctx, op, what)
 	if err != nil {
 		return cli.TxResult{}, err
@@ -43,6 +48,7 @@ func (Verbs) Sell(ctx context.Context, d cli.TxOptions, what cli.Sell) (cli.TxRe
 		}
 		return cli.TxResult{}, err
 	}
+
 	made, err := op.DeploySale(ctx, code)
 	if err == nil {
 		if err = allowMinting(ctx, op, what.Pass, &made); err != nil && !d.DryRun {
@@ -121,6 +127,9 @@ func (Verbs) EndSale(ctx context.Context, d cli.TxOptions, contract model.Addres
 // CollectSale implements cli.Contracts.
 func (Verbs) CollectSale(ctx context.Context, d cli.TxOptions, contract, to model.Address) (cli.TxResult, error) {
 	return send(ctx, d, contract, func(op *operator.Operator) (model.BlockRef, error) {
+		if err := checkPayee(ctx, op, "--to", to); err != nil {
+			return model.BlockRef{}, err
+		}
 		if to.IsZero() {
 			to = op.Address()
 		}

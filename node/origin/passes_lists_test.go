@@ -86,7 +86,7 @@ func TestSaleRefusesAnAddressThatCouldNotCollect(t *testing.T) {
 	succeed(t, p.passes.Claims.Claim(p.link(trial, "1").Secret, passes.Recipient{Wallet: key.Key.Account(), Passkey: key}, anyMaker))
 	wallet := p.claim(trial, "2", model.Wallet{1, 1}).Wallet
 	for creator, want := range map[model.Address]string{
-		key.Key.Account(): "passkey", trial: "a pass or a sale", {18: 0xde, 19: 0xad}: "nobody owns", wallet: "",
+		key.Key.Account(): "passkey", trial: "a pass or a sale", wallet: "",
 	} {
 		terms := passes.Terms{Creator: creator, Price: "1", Number: 1, PerWallet: 1}
 		_, _, err := p.passes.Sales.Sell(t.Context(), course, passes.NewSale{Terms: terms})

@@ -12,6 +12,7 @@ import (
 	"github.com/streamgate/streamgate/chain/chains"
 	"github.com/streamgate/streamgate/chain/operator"
 	"github.com/streamgate/streamgate/chain/operator/sale"
+	"github.com/streamgate/streamgate/chain/payee"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
@@ -97,4 +98,33 @@ func (c cluster) SaleActions(s model.Sale) shop.SaleActions {
 		return shop.Transaction{Chain: s.Chain, To: evm.Checksum(s.Contract), Data: "0x" + hex.EncodeToString(data), Does: does}
 	}
 	return shop.SaleActions{End: act(sale.EndData(), "ends the sale for good"), Collect: act(sale.CollectData(s.Creator), "sends the money to the creator")}
+}
+
+// CheckPayee asks a watcher whether an address could collect money.
+func (c cluster) CheckPayee(ctx context.Context, chain model.ChainID, field string, a model.Address) error {
+	return payee.Check(ctx, payeeChain{c, chain}, field, a)
+}
+
+// payeeChain reads a chain through its watchers.
+type payeeChain struct {
+	cluster cluster
+	id      model.ChainID
+}
+
+// Currencies implements payee.Chain.
+func (c payeeChain) Currencies() []model.Currency { return c.cluster.Currencies(c.id) }
+
+// Identify implements payee.Chain.
+func (c payeeChain) Identify(ctx context.Context, a model.Address) (model.ContractFacts, error) {
+	all, err := c.cluster.Watchers.Identify(ctx, c.id, []model.Address{a}, "")
+	if err != nil {
+		return model.ContractFacts{}, err
+	}
+	return all[0], nil
+}
+
+// IsSale implements payee.Chain.
+func (c payeeChain) IsSale(ctx context.Context, a model.Address) (bool, error) {
+	sales, err := c.cluster.Sales(ctx, []model.SaleRef{{Chain: c.id, Contract: a}}, model.Wallet{})
+	return len(sales) > 0, err
 }

@@ -17,6 +17,8 @@ func (cluster) Currencies(model.ChainID) []model.Currency {
 
 func (cluster) TokenDecimals(context.Context, model.TokenRef) (int, error) { return 6, nil }
 
+func (cluster) CheckPayee(context.Context, model.ChainID, string, model.Address) error { return nil }
+
 func TestSaleForATokenNeverHasAPriceInWei(t *testing.T) {
 	w := open(t, cluster{})
 	w.want(202, nil, "POST", "/v1/passes", `{"name":"Course"}`)

@@ -49,7 +49,7 @@ var importRules = map[string][]string{
 	".":            {"node", "internal", "origin/media/sandbox"},
 	"node":         {"actors", "chain/chains", "cluster", "internal", "node/trialplay"},
 	"node/watcher": {"actors", "chain", "internal", "node", "node/providers", "proto"},
-	"node/origin": {"actors", "chain/chains", "chain/login", "!chain/login/erc1271", "chain/operator", "chain/payer",
+	"node/origin": {"actors", "chain/chains", "chain/login", "!chain/login/erc1271", "chain/operator", "chain/payee", "chain/payer",
 		"cluster", "internal", "node", "node/providers", "origin", "web"},
 	"node/edge":   {"actors", "chain/login", "!chain/login/erc1271", "cluster/ask", "cluster/membership", "cluster/placement", "cluster/steering", "edge", "internal", "node", "proto", "web"},
 	"node/dns":    {"actors/admin/challenge", "cluster/steering", "edge/dns", "internal", "node"},

@@ -14,7 +14,7 @@ const maxGroups = 13
 // layers before its own, so imports point one way. Test files are exempt.
 var layers = map[string][]string{
 	"actors":   {"kit", "admin ledger prefetch query rotate seats session transcode", "video"},
-	"chain":    {"chains", "devchain operator rpc", "events login", "index payer watch", "entitlement"},
+	"chain":    {"chains", "devchain operator rpc", "events login", "index payer watch", "entitlement payee"},
 	"edge":     {"content dns listener overload reply reports", "access pages playback", "server"},
 	"internal": {"fault", "process storage textfile", "model obs", "media net walletlist", "client conf", "security", "cli"},
 	"origin":   {"account catalog rest store", "media", "access events ingest leaks shop workers", "transfer", "api"},

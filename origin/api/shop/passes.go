@@ -2,6 +2,7 @@ package shop
 
 import (
 	"cmp"
+	"context"
 	"encoding/json"
 	"fmt"
 	"net/http"
@@ -103,6 +104,11 @@ func (s *Handlers) createPasses(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 
+	chain := cmp.Or(in.Chain, s.Passes.Collections.Chains()[0])
+	if err := s.checkOwner(r.Context(), chain, profile); err != nil {
+		return err
+	}
+
 	c, err := s.Passes.Collections.Create(passes.NewCollection{Name: in.Name, Symbol: in.Symbol, Supply: in.Supply, Chain: in.Chain,
 		Lasts: in.Lasts, Profile: profile, By: account.CallerOf(r.Context()).Actor(), Key: r.Header.Get("Idempotency-Key"),
 		Approve: s.profileApproval(r)})
@@ -115,6 +121,28 @@ func (s *Handlers) createPasses(w http.ResponseWriter, r *http.Request) error {
 
 	noteProfile(r, c.Contract, profile)
 	return rest.Send(w, http.StatusAccepted, s.collectionOf(c))
+}
+
+// checkedProfile returns the profile that a request gives an existing collection.
+func (s *Handlers) checkedProfile(ctx context.Context, contract model.Address, in profileFields) (passes.Profile, error) {
+	profile, err := in.profile()
+	if err != nil {
+		return profile, err
+	}
+
+	c, err := s.Passes.Collections.Get(contract)
+	if err != nil {
+		return profile, err
+	}
+	return profile, s.checkOwner(ctx, c.Chain, profile)
+}
+
+// checkOwner fails if the owner in a profile could never spend a royalty. It leaves unknown chains to the collections.
+func (s *Handlers) checkOwner(ctx context.Context, chain model.ChainID, p passes.Profile) error {
+	if p.Owner.IsZero() || !slices.Contains(s.Passes.Collections.Chains(), chain) {
+		return nil
+	}
+	return s.Cluster.CheckPayee(ctx, chain, "/owner", p.Owner)
 }
 
 // retryPasses answers POST /v1/passes/{contract}:retry.

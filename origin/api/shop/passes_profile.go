@@ -31,7 +31,7 @@ func (in profileFields) profile() (passes.Profile, error) {
 
 // setPassProfile answers POST /v1/passes/{contract}:setProfile {description, owner, royalty_bps}.
 func (s *Handlers) setPassProfile(w http.ResponseWriter, r *http.Request, contract model.Address, in profileFields) error {
-	profile, err := in.profile()
+	profile, err := s.checkedProfile(r.Context(), contract, in)
 	if err != nil {
 		return err
 	}

@@ -65,8 +65,16 @@ func (s *Handlers) termsOf(ctx context.Context, chain model.ChainID, t saleTerms
 	if err != nil {
 		return passes.Terms{}, err
 	}
+
 	hasWei := strings.Trim(t.PriceWei, "0") != ""
-	perWallet := model.DefaultPerWallet(hasWei || t.Price != nil, t.Lasts > 0 || collectionLasts > 0, t.Number)
+	hasPrice := hasWei || t.Price != nil
+	if hasPrice && !creator.IsZero() {
+		if err := s.Cluster.CheckPayee(ctx, chain, "/creator", creator); err != nil {
+			return passes.Terms{}, err
+		}
+	}
+
+	perWallet := model.DefaultPerWallet(hasPrice, t.Lasts > 0 || collectionLasts > 0, t.Number)
 	out := passes.Terms{Creator: creator, Number: t.Number, PerWallet: *cmp.Or(t.PerWallet, &perWallet), Ends: t.Ends, Lasts: t.Lasts}
 	switch {
 	case t.Price == nil:

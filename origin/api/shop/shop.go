@@ -32,6 +32,9 @@ type Cluster interface {
 	Currencies(chain model.ChainID) []model.Currency
 	// TokenDecimals reads a token. It fails if no watcher can look now, or the token does not answer.
 	TokenDecimals(ctx context.Context, token model.TokenRef) (int, error)
+	// CheckPayee fails with Invalid, at a field, if an address could never collect money. It also fails if no watcher
+	// can look now.
+	CheckPayee(ctx context.Context, chain model.ChainID, field string, a model.Address) error
 	// PrepareSale fails with Invalid for terms that the contract refuses.
 	PrepareSale(ctx context.Context, s NewSale) (PreparedSale, error)
 	SaleActions(s model.Sale) SaleActions

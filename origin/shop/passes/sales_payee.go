@@ -8,15 +8,13 @@ import (
 )
 
 // CheckPayee fails with Invalid if the origin knows that an address could never collect the money of a sale.
+// It covers what the chain cannot tell yet. The API has checked the rest with chain/payee.
 func (s Sales) CheckPayee(payee model.Address) error {
 	refuse := func(reason string) error {
 		return fault.At("origin/shop/passes.CheckPayee", fault.Invalid, "/creator",
 			"%s, so it could never collect the money: name your own wallet", reason)
 	}
-	burnAddress := model.Address{18: 0xde, 19: 0xad}
-	if payee.IsZero() || payee == burnAddress {
-		return refuse("nobody owns this address")
-	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, c := range s.collections {
