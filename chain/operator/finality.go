@@ -11,6 +11,7 @@ import (
 	"github.com/ethereum/go-ethereum"
 	"github.com/ethereum/go-ethereum/core/types"
 	"github.com/ethereum/go-ethereum/rpc"
+
 	"github.com/streamgate/streamgate/chain/chains"
 	"github.com/streamgate/streamgate/internal/fault"
 )
@@ -94,6 +95,7 @@ func (o *Operator) awaitFinality(ctx context.Context, tx *types.Transaction, in 
 		}
 		now, lost := o.client.TransactionReceipt(ctx, in.TxHash)
 		switch {
+		case lost == nil && !namesBlock(now): // after a reorg, it is in the block that is being built
 		case lost == nil && err == nil && now.BlockNumber.Uint64() <= sure:
 			return now, nil
 		case lost == nil:

@@ -12,6 +12,7 @@ import (
 	"github.com/ethereum/go-ethereum"
 	"github.com/ethereum/go-ethereum/common"
 	"github.com/ethereum/go-ethereum/core/types"
+
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )
@@ -121,13 +122,24 @@ func (o *Operator) submit(ctx context.Context, to *common.Address, data []byte) 
 	if o.opts.DryRun {
 		return nil, o.dryRun(tx)
 	}
+
+	signed, err := o.signAndSend(ctx, tx)
+	if tip := MinimumTip(err); tip != nil {
+		return o.sendWithTip(ctx, *tx, tip)
+	}
+	return signed, err
+}
+
+// signAndSend needs o.sending.
+func (o *Operator) signAndSend(ctx context.Context, tx *types.DynamicFeeTx) (*types.Transaction, error) {
 	signed, err := o.signer.SignTx(ctx, o.chain, types.NewTx(tx))
 	if err != nil {
 		return nil, err
 	}
 	if err := o.client.SendTransaction(ctx, signed); err != nil {
-		return nil, o.callError(op, "sending", err)
+		return nil, o.callError("chain/operator.submit", "sending", err)
 	}
+
 	o.nonces.sent(signed.Nonce(), time.Now())
 	o.reportSent(signed, "sent")
 	return signed, nil
@@ -180,7 +192,7 @@ func (o *Operator) awaitReceipt(ctx context.Context, all attempts) (*types.Trans
 	for {
 		var failed error
 		for _, tx := range all {
-			receipt, err := o.client.TransactionReceipt(ctx, tx.Hash())
+			receipt, err := o.minedReceipt(ctx, tx.Hash())
 			if err == nil {
 				return tx, receipt, nil
 			}
@@ -200,3 +212,27 @@ func (o *Operator) awaitReceipt(ctx context.Context, all attempts) (*types.Trans
 		}
 	}
 }
+
+// minedReceipt returns a receipt once its block exists, and ethereum.NotFound before that. Base gives receipts for the
+// block that it is still building (Flashblocks), whose effects calls and estimates do not see yet.
+func (o *Operator) minedReceipt(ctx context.Context, tx common.Hash) (*types.Receipt, error) {
+	if _, err := o.client.TransactionReceipt(ctx, tx); err != nil {
+		return nil, err
+	}
+	head, err := o.client.BlockNumber(ctx)
+	if err != nil {
+		return nil, err
+	}
+
+	// The block may have been sealed after the first answer, which then had a provisional hash.
+	receipt, err := o.client.TransactionReceipt(ctx, tx)
+	if err != nil {
+		return nil, err
+	}
+	if !namesBlock(receipt) || receipt.BlockNumber.Uint64() > head {
+		return nil, ethereum.NotFound
+	}
+	return receipt, nil
+}
+
+func namesBlock(r *types.Receipt) bool { return r.BlockNumber != nil && r.BlockHash != common.Hash{} }

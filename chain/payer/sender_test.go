@@ -213,7 +213,7 @@ func TestHeadGoesBackOnlyIfEveryNodeStaysBehind(t *testing.T) {
 	})
 }
 
-func TestRecipientOfABurntPassIsFoundWithinTheProvidersRange(t *testing.T) {
+func TestRecipientOfABurntPassIsFoundInPieces(t *testing.T) {
 	w := newWorld(t, onlyBlocks)
 	w.mint()
 	w.blocks(8)
@@ -227,13 +227,19 @@ func TestRecipientOfABurntPassIsFoundWithinTheProvidersRange(t *testing.T) {
 	if to, err := w.Recipient(t.Context(), pass, 0); err != nil || to != (model.Wallet{1}) {
 		t.Errorf("%s, %v", to, err)
 	}
-	w.proxy.Set(rpctest.Fault{LogRange: 6})
-	for _, searches := range []int{2, 1} { // the refused ranges are not tried again
+
+	w.proxy.Set(rpctest.Fault{LogRange: 5})
+	for _, searches := range []int{4, 2} { // the refused ranges are not tried again
 		before := w.proxy.Saw("eth_getLogs")
 		to, err := w.Recipient(t.Context(), pass, 0)
-		if got := w.proxy.Saw("eth_getLogs") - before; err != nil || !to.IsZero() || got != searches {
-			t.Errorf("%s after %d searches, want nobody after %d; %v", to, got, searches, err)
+		if got := w.proxy.Saw("eth_getLogs") - before; err != nil || to != (model.Wallet{1}) || got != searches {
+			t.Errorf("%s after %d searches, want %d; %v", to, got, searches, err)
 		}
+	}
+
+	afterMinting := pass.Block.Number - 2
+	if to, err := w.Recipient(t.Context(), pass, afterMinting); err != nil || to != (model.Wallet{1}) {
+		t.Errorf("with only the burn in reach: %s, %v", to, err)
 	}
 }
 

@@ -5,11 +5,13 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/ethereum/go-ethereum/common/hexutil"
 	"github.com/ethereum/go-ethereum/core/types"
 	gethrpc "github.com/ethereum/go-ethereum/rpc"
 
+	"github.com/streamgate/streamgate/chain/operator"
 	"github.com/streamgate/streamgate/chain/rpc"
 	"github.com/streamgate/streamgate/chain/rpc/provider"
 )
@@ -86,7 +88,12 @@ func (s *Sender) broadcast(ctx context.Context, p *payment, tx *types.Transactio
 		}
 		return nil
 	})
+
 	switch d.verdict {
+	case underpriced:
+		if tip := operator.MinimumTip(d.reason); tip != nil {
+			s.minTip, s.minTipAt = tip, time.Now()
+		}
 	case unanswered:
 		d.reason = failed
 	case accepted:

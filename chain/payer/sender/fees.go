@@ -3,6 +3,7 @@ package sender
 import (
 	"context"
 	"math/big"
+	"time"
 
 	"github.com/ethereum/go-ethereum/common/hexutil"
 	"github.com/ethereum/go-ethereum/core/types"
@@ -16,6 +17,8 @@ const (
 	// maxOverbid limits replacements to a multiple of what the chain charges. A transaction that is not mined at that
 	// price has another problem, and would otherwise grow dearer for ever.
 	maxOverbid = 5
+	// rememberMinTip is how long a node's minimum applies after a rejection. Nothing tells when it is lowered.
+	rememberMinTip = time.Hour
 )
 
 // fees are what a transaction offers per gas, in wei. Only the block's base fee and the tip are charged.
@@ -36,12 +39,21 @@ func (s *Sender) currentFees(ctx context.Context, minTip *big.Int) (fees, error)
 		}
 		s.view.tip = tip.ToInt()
 	}
-	tip := s.view.tip
+
+	tip := higher(s.view.tip, s.demandedTip())
 	if minTip != nil {
 		tip = higher(tip, minTip)
 	}
 	// Twice the base fee suffices for five full blocks.
 	return fees{tip: tip, limit: new(big.Int).Add(tip, times(baseFee, 2))}, nil
+}
+
+// demandedTip returns the minimum that a node has lately named in a rejection, or zero.
+func (s *Sender) demandedTip() *big.Int {
+	if time.Since(s.minTipAt) > rememberMinTip {
+		return new(big.Int)
+	}
+	return s.minTip
 }
 
 // coversNextBlock reports whether the fees suffice even if the base fee rises as fast as it can, by an eighth.

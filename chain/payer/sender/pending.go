@@ -46,15 +46,18 @@ func (s *Sender) replaceStuck(ctx context.Context) error {
 	for i, p := range own {
 		offered := feesOf(p.newest())
 		belowBaseFee := s.view.head.baseFee != nil && !offered.coversNextBlock(s.view.head.baseFee)
-		if !belowBaseFee && (p.waited < patience || p.verdict == noFunds) {
+		belowMinTip := p.verdict == underpriced && offered.tip.Cmp(s.demandedTip()) < 0
+		isOverdue := p.waited >= patience && p.verdict != noFunds
+		if !belowBaseFee && !belowMinTip && !isOverdue {
 			continue
 		}
+
 		current, err := s.currentFees(ctx, nil)
 		if err != nil {
 			return err
 		}
 		isNext := i == 0 && p.nonce() == s.view.nonces[s.account]
-		if isNext && !belowBaseFee && p.waited%patience == 0 && len(p.attempts) > 1 {
+		if isNext && !belowBaseFee && !belowMinTip && p.waited%patience == 0 && len(p.attempts) > 1 {
 			// A higher offer did not help either. Some providers acknowledge transactions, and never pass them on.
 			s.cfg.Providers.Next()
 		}

@@ -2,6 +2,7 @@ package sender
 
 import (
 	"context"
+	"math/big"
 	"sync"
 	"time"
 
@@ -59,6 +60,8 @@ type Sender struct {
 	behindSince time.Time // since when providers report an older head than that of view; zero if they do not
 	fullInRound int       // the last round in which the node's pool had no room
 	gap         gap
+	minTip      *big.Int  // the last tip that a node demanded,
+	minTipAt    time.Time // and when
 	gas         gasUse
 	fundsDue    time.Time
 	failing     bool // the last step failed, which has been logged

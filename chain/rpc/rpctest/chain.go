@@ -128,6 +128,13 @@ func (c *Chain) SetTip(wei *big.Int) {
 	c.tip = wei
 }
 
+// SetMinTip makes the pool reject lower tips, in wei, whatever the node suggests. Polygon's is 25 gwei.
+func (c *Chain) SetMinTip(wei *big.Int) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.pool.minTip = wei
+}
+
 // Submit adds a transaction to the pool. The error is the node's reason for rejecting it.
 func (c *Chain) Submit(tx *types.Transaction) error {
 	c.mu.Lock()

@@ -17,8 +17,9 @@ const priceBumpPct = 10
 // pool holds transactions by the rules, and with the errors, of geth's pool. Like geth, it accepts a transaction
 // behind a gap in the nonces, and one that offers less than the base fee.
 type pool struct {
-	limit int                  // transactions of one sender; 0 for no limit
-	txs   []*types.Transaction // in the order of arrival
+	limit  int                  // transactions of one sender; 0 for no limit
+	minTip *big.Int             // nil for none
+	txs    []*types.Transaction // in the order of arrival
 }
 
 func senderOf(tx *types.Transaction) common.Address {
@@ -59,7 +60,10 @@ func (p *pool) add(tx *types.Transaction, nonce uint64, balance *big.Int) error 
 			cost.Add(cost, other.Cost())
 		}
 	}
+
 	switch {
+	case p.minTip != nil && tx.GasTipCapIntCmp(p.minTip) < 0:
+		return fmt.Errorf("transaction gas price below minimum: gas tip cap %v, minimum needed %v", tx.GasTipCap(), p.minTip)
 	case replaced != nil && replaced.Hash() == tx.Hash():
 		return errors.New("already known")
 	case tx.Nonce() < nonce:

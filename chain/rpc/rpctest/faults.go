@@ -10,6 +10,8 @@ import (
 	"strings"
 )
 
+const freePlanRefusal = "eth_getLogs is limited to a 5 range, upgrade from discover plan to increase the limit"
+
 // call is a JSON-RPC call.
 type call struct {
 	Version string            `json:"jsonrpc"`
@@ -25,6 +27,7 @@ func (p *Proxy) one(raw []byte, f Fault) []byte {
 		return []byte(`{"jsonrpc":"2.0","id":null,"error":{"code":-32700,"message":"no JSON"}}`)
 	}
 	state := c.Method == "eth_getLogs" || c.Method == "eth_call"
+	limitsRange := f.Short > 0 || f.LogRange > 0 || f.FreePlan
 	switch {
 	case f.Busy:
 		return c.refuse(-32005, "daily request count exceeded, request rate limited")
@@ -34,7 +37,7 @@ func (p *Proxy) one(raw []byte, f Fault) []byte {
 		return c.refuse(-32000, "missing trie node: history has been pruned")
 	case f.NoLogs && c.Method == "eth_getLogs":
 		return c.result(`[]`)
-	case c.Method == "eth_getLogs" && (f.Short > 0 || f.LogRange > 0):
+	case c.Method == "eth_getLogs" && limitsRange:
 		if no := p.refuseRange(c, f); no != nil {
 			return no
 		}
@@ -86,6 +89,8 @@ func (p *Proxy) refuseRange(c call, f Fault) []byte {
 		return c.refuse(-32602, cmp.Or(f.Words, "block range extends beyond current head block"))
 	case f.LogRange > 0 && to-from+1 > f.LogRange:
 		return c.refuse(-32077, "nope")
+	case f.FreePlan && to-from+1 > 5:
+		return c.refuse(-32615, freePlanRefusal)
 	}
 	return nil
 }

@@ -1,6 +1,7 @@
 package rpctest
 
 import (
+	"bytes"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -8,6 +9,8 @@ import (
 
 	"github.com/ethereum/go-ethereum/common/hexutil"
 	"github.com/ethereum/go-ethereum/core/types"
+
+	"github.com/streamgate/streamgate/internal/model"
 )
 
 // Lag describes a node that is some blocks behind the others at one address.
@@ -83,6 +86,23 @@ func (p *Proxy) hideReceipt(c call, newest uint64) []byte {
 	return nil
 }
 
+// earlyReceipt answers with another block hash if a receipt is in the newest block.
+func (p *Proxy) earlyReceipt(c call, hash model.Hash) []byte {
+	var answer struct {
+		Result struct{ BlockNumber, BlockHash string }
+	}
+	asked, _ := json.Marshal(c) // it was decoded from JSON
+	raw, err := p.forward(asked)
+	if err != nil || json.Unmarshal(raw, &answer) != nil {
+		return nil
+	}
+
+	if answer.Result.BlockNumber != strings.Trim(string(p.lower(0)), `"`) {
+		return raw
+	}
+	return bytes.ReplaceAll(raw, []byte(answer.Result.BlockHash), []byte(hash.String()))
+}
+
 // paymentFault answers a call about a transaction as the fault requires; nil if the node answers it.
 func (p *Proxy) paymentFault(c *call, f Fault) []byte {
 	if f.Lag.gets(*c, f.late) {
@@ -91,6 +111,10 @@ func (p *Proxy) paymentFault(c *call, f Fault) []byte {
 		}
 	}
 	switch {
+	case f.EarlyReceipts && c.Method == "eth_getTransactionReceipt":
+		return p.earlyReceipt(*c, f.EarlyHash)
+	case f.EarlyReceipts && c.text(1) != "pending":
+		return p.lag(c, Lag{Blocks: 1})
 	case f.LateReceipts > 0 && c.Method == "eth_getTransactionReceipt":
 		return p.hideReceipt(*c, f.LateReceipts)
 	case f.Swallows && c.Method == "eth_sendRawTransaction":

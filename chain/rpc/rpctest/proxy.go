@@ -54,6 +54,13 @@ type Fault struct {
 	Delay        time.Duration // is added to each request over HTTP, like a round trip
 	Swallows     bool          // acknowledges transactions, and drops them
 
+	// EarlyReceipts treats the newest block as one that is still being built, as with Base's Flashblocks. Only receipts
+	// tell of it, and they have EarlyHash as its hash.
+	EarlyReceipts bool
+	EarlyHash     model.Hash
+	// FreePlan refuses ranges of more than 5 blocks as QuickNode does, with HTTP 413.
+	FreePlan bool
+
 	late bool // this request reaches the lagging node
 }
 
@@ -212,7 +219,11 @@ func (p *Proxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		_, _ = io.WriteString(w, "<html>")
 		return
 	}
+
 	answer := p.answer(body, f)
+	if f.FreePlan && bytes.Contains(answer, []byte(freePlanRefusal)) {
+		w.WriteHeader(http.StatusRequestEntityTooLarge)
+	}
 	if f.Cut {
 		w.Header().Set("Content-Length", "1000000")
 		_, _ = w.Write(answer[:len(answer)/2])

@@ -145,6 +145,10 @@ func (w work) mintOnce(ctx context.Context, m *firstMint, log model.PaymentLog) 
 	if m.leaving() {
 		return model.Wallet{}, errTakenBack
 	}
+	if past.Burnt[token.ID] && m.Number >= firstDerived { // the provider's logs do not reach back to its owner
+		return m.Wallet, nil
+	}
+
 	refusal := w.c.payer.Mint(ctx, token, m.stateAfter(block), log)
 	if !isFinal(refusal) {
 		return model.Wallet{}, refusal

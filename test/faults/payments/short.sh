@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Runs these tests with a short random run, and without the longest scenarios with cards. RUN selects tests.
+# Runs these tests with a short random run, and without the longest scenarios. RUN selects tests.
 # A distant provider makes each scenario several times as long, so only those that ask for one get it here.
 set -euo pipefail
 cd "$(dirname "$0")"
-longest='TestCards(AYear|SurviveAKill|AfterABackup|Requests|AMemberIsRenewed|NobodyPays)'
+longest='TestCards(AYear|SurviveAKill|AfterABackup|Requests|AMemberIsRenewed|NobodyPays)|TestBurnsAreFound'
 exec go test -vet=off -json -count=1 -parallel 4 -timeout 30m . -requests 40 -round-trip 0 -run "${RUN:-}" -skip "$longest"

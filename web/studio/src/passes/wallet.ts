@@ -6,6 +6,7 @@ import { t } from '../lang';
 import { money, type Schemas, same } from './pass';
 
 type Transaction = Schemas['Transaction'];
+type Receipt = { status: string; blockNumber: string | null; blockHash: string | null };
 
 const mostPolls = 600; // of a receipt, one each second
 
@@ -65,9 +66,17 @@ export class Sender {
       await this.mined(await this.ask('eth_sendTransaction', { ...call, chainId: this.chainId }));
   }
 
+  /** The receipt of a transaction, once its block exists. Base gives one earlier, when calls do not see its effects yet. */
+  private async receipt(hash: string): Promise<Receipt | null> {
+    const receipt = await this.ask<Receipt | null>('eth_getTransactionReceipt', hash);
+    if (!receipt?.blockNumber || Number(receipt.blockHash) === 0) return null;
+    const head = await this.ask('eth_blockNumber').catch(() => null); // not all wallets tell
+    return head && BigInt(head) < BigInt(receipt.blockNumber) ? null : receipt;
+  }
+
   private async mined(hash: string): Promise<void> {
     for (let i = 0; i < mostPolls; i++) {
-      const receipt = await this.ask<{ status: string } | null>('eth_getTransactionReceipt', hash).catch(() => null);
+      const receipt = await this.receipt(hash).catch(() => null);
       if (receipt && Number(receipt.status) === 1) return;
       if (receipt) throw new Error(t('The blockchain refused the transaction.'));
       await new Promise((done) => setTimeout(done, 1_000));
