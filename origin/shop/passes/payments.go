@@ -33,6 +33,10 @@ func (s Payments) onChain(chain model.ChainID) paystatus.Status {
 	out.ClaimsShare.N = budget.ClaimsShare
 	out.ClaimsLeft.N = budget.ClaimsLeft
 
+	for _, claim := range s.cfg.Ledger.PendingClaims(chain) {
+		countWait(&out, paystatus.Wait{Since: claim.Since.UTC(), Step: "claim", Contract: evm.Checksum(claim.Pass)}, !claim.Free)
+	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, c := range s.collections {
@@ -45,18 +49,21 @@ func (s Payments) onChain(chain model.ChainID) paystatus.Status {
 		c.eachWait(func(w paystatus.Wait, hasBuyer bool) {
 			w.Since = cmp.Or(w.Since, s.startedAt)
 			w.Contract = contract
-
-			out.Waiting++
-			out.Oldest = older(out.Oldest, w)
-			if w.Step == takeBack {
-				out.Burns++
-				out.OldestBurn = older(out.OldestBurn, w)
-			} else if hasBuyer {
-				out.OldestBuyer = older(out.OldestBuyer, w)
-			}
+			countWait(&out, w, hasBuyer)
 		})
 	}
 	return out
+}
+
+func countWait(out *paystatus.Status, w paystatus.Wait, hasBuyer bool) {
+	out.Waiting++
+	out.Oldest = older(out.Oldest, w)
+	if w.Step == takeBack {
+		out.Burns++
+		out.OldestBurn = older(out.OldestBurn, w)
+	} else if hasBuyer {
+		out.OldestBuyer = older(out.OldestBuyer, w)
+	}
 }
 
 // older returns the step that has waited longer. Of a list of gifts, it prefers one that says why.

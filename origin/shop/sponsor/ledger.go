@@ -4,6 +4,7 @@ import (
 	"context"
 	"math/big"
 	"sync"
+	"time"
 
 	"go.uber.org/zap"
 
@@ -46,6 +47,8 @@ type Job struct {
 	Key   string // the same for every retry
 	Chain model.ChainID
 	Claim string // id of a viewer's claim; empty for the team's jobs
+	// Pass is the collection of a claim or purchase that a wallet has signed; zero for other jobs.
+	Pass model.Address
 	// Free marks a claim that anybody can ask for. It has a smaller share of the budget.
 	Free bool
 	// Unlimited lets the job exceed the daily budget. Its cost still counts.
@@ -142,7 +145,7 @@ func (l *Ledger) find(key string) (*entry, error) {
 
 // resume hands a recorded payment to its sender.
 func (l *Ledger) resume(key string, r *record) (*entry, error) {
-	e := l.newEntry(Job{Key: key, Chain: r.Chain, Claim: r.Claim, Free: r.Free, Unlimited: r.Unlimited, Parts: r.Parts})
+	e := l.newEntry(Job{Key: key, Chain: r.Chain, Claim: r.Claim, Pass: r.Pass, Free: r.Free, Unlimited: r.Unlimited, Parts: r.Parts})
 	l.noteBatch(e.job)
 	e.publish(model.Outcome{State: model.PaymentPending}) // until the sender has confirmed what the record says
 	if err := l.cfg.Chains[r.Chain].Resume(r.Signed, e); err != nil {
@@ -175,6 +178,24 @@ func (l *Ledger) pendingPurchase(matches func(Job) bool) (model.ClaimStatus, boo
 		}
 	}
 	return model.ClaimStatus{}, false
+}
+
+// PendingClaim is a claim or purchase that a wallet has signed, and whose transaction is not mined yet.
+type PendingClaim struct {
+	Job
+	Since time.Time
+}
+
+// PendingClaims lists those of a chain.
+func (l *Ledger) PendingClaims(chain model.ChainID) (out []PendingClaim) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for _, e := range l.open {
+		if e.job.Chain == chain && !e.job.Pass.IsZero() && e.outcome.State == model.PaymentPending {
+			out = append(out, PendingClaim{e.job, e.since})
+		}
+	}
+	return out
 }
 
 // claim returns the state of a claim that has a record.

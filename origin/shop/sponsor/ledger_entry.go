@@ -21,6 +21,7 @@ type entry struct {
 	outcome model.Outcome
 	sent    string        // hash of the last transaction that a node accepted
 	changed chan struct{} // closed and replaced when either changes
+	since   time.Time     // when the outcome got its state
 }
 
 func (l *Ledger) newEntry(job Job) *entry {
@@ -38,7 +39,7 @@ func (e *entry) Signed(tx model.SignedTransaction) error {
 	if err != nil {
 		return err
 	}
-	next := record{Chain: e.job.Chain, Claim: e.job.Claim, Free: e.job.Free, Unlimited: e.job.Unlimited, Parts: e.job.Parts,
+	next := record{Chain: e.job.Chain, Claim: e.job.Claim, Pass: e.job.Pass, Free: e.job.Free, Unlimited: e.job.Unlimited, Parts: e.job.Parts,
 		SignedAt: time.Now().UTC(), Booked: new(big.Int)}
 	if was != nil {
 		next = *was
@@ -120,7 +121,11 @@ func (e *entry) store(was *record, out model.Outcome) error {
 func (e *entry) publish(out model.Outcome) {
 	e.ledger.mu.Lock()
 	defer e.ledger.mu.Unlock()
+	if out.State != e.outcome.State {
+		e.since = time.Now()
+	}
 	e.outcome = out
+
 	if out.State == model.PaymentPending || out.State == model.PaymentMined {
 		e.ledger.open[e.job.Key] = e
 	} else {

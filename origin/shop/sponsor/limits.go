@@ -1,6 +1,7 @@
 package sponsor
 
 import (
+	"errors"
 	"math"
 	"time"
 
@@ -16,6 +17,8 @@ const (
 	failuresPerWallet  = 10
 	failuresPerAddress = 100
 )
+
+var errNetworkLimit = errors.New("your network has used its sponsored claims")
 
 // Limits counts the free claims of a day by wallet and by network address. Safe for concurrent use.
 type Limits struct {
@@ -43,7 +46,7 @@ func (l *Limits) Take(w model.Wallet, address string) error {
 	}
 	if !l.claims.Take(address, l.perAddress) {
 		l.claims.Release(w.String())
-		return fault.New(op, fault.TooMany, "your network has used its %d sponsored claims today: try again tomorrow", l.perAddress)
+		return fault.New(op, fault.TooMany, "%w (%d today): try again tomorrow", errNetworkLimit, l.perAddress)
 	}
 	return nil
 }

@@ -1,6 +1,7 @@
 package sponsor_test
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"math/big"
@@ -101,4 +102,38 @@ func TestBuyersAreNotHeldToTheLimitsOfFreeClaims(t *testing.T) {
 			t.Errorf("%v wei are left for claims", left)
 		}
 	})
+}
+
+func TestClaimsAboveTheLimitOfTheirNetworkWaitForTheOthers(t *testing.T) {
+	const accepted = 101 // one runs, and the queue is full
+	for name, c := range map[string]struct {
+		chain   *fakes
+		delay   time.Duration // of the first block
+		paid    int
+		refusal string
+	}{
+		"purchases":     {selling(usdc, "9000000"), time.Second, accepted, ""},
+		"a stuck chain": {selling(usdc, "9000000"), 4 * time.Minute, 1, "try again in a minute"},
+		"free claims":   {&fakes{state: model.Sale{Price: "0", Open: true}}, time.Second, 1, "try again tomorrow"},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			c.chain.hold = make(chan struct{})
+			s := begin(t, c.chain, rows{}, 1000, 1, 1)
+			var lastID string
+			for wallet := range byte(accepted + 1) {
+				status, err := s.Claim(t.Context(), film, model.SignedClaim{SaleRef: sale, Wallet: model.Wallet{wallet}, Client: "office"})
+				if (err == nil) != (wallet < accepted) {
+					t.Errorf("%s: claim %d: %v", name, wallet, err)
+				}
+				lastID = cmp.Or(status.ID, lastID)
+			}
+
+			time.Sleep(c.delay)
+			close(c.chain.hold)
+			synctest.Wait()
+			if last, _ := s.Status(lastID); c.chain.paid != c.paid || !strings.Contains(last.Detail, c.refusal) {
+				t.Errorf("%s: %d were paid for, and the last is %+v", name, c.chain.paid, last)
+			}
+		})
+	}
 }

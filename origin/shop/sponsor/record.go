@@ -15,6 +15,7 @@ const recordPrefix = "payment/"
 type record struct {
 	Chain       model.ChainID `json:"chain"`
 	Claim       string        `json:"claim,omitempty"`
+	Pass        model.Address `json:"pass,omitzero"` // release 0.5 stores none
 	Free        bool          `json:"free,omitempty"`
 	Unlimited   bool          `json:"unlimited,omitempty"`
 	Parts       []string      `json:"parts,omitempty"` // of a batch

@@ -32,8 +32,8 @@ import (
 )
 
 const (
-	// maxUnderWay bounds the claims that are not in a block yet. Each has a goroutine that waits.
-	maxUnderWay = 64
+	// maxRunning bounds the claims that are on their way into a block. Each has a goroutine that waits.
+	maxRunning = 64
 	// maxKept bounds the claims whose state is remembered for the viewers' pages.
 	maxKept = 4096
 	// claimTime bounds one claim, from the request to its block.
@@ -79,8 +79,10 @@ type Sponsor struct {
 	life   context.Context // ends the claims under way
 	end    context.CancelFunc
 
-	mu       sync.Mutex          // guards underWay
+	mu       sync.Mutex          // guards the rest
 	underWay map[claimant]string // ids of the claims that are not finished
+	running  []*acceptedClaim
+	queued   []*acceptedClaim // oldest first
 }
 
 // claimant is a wallet at a sale. It has one claim under way at a time.
@@ -143,8 +145,7 @@ func (s *Sponsor) Currencies() (out []model.SponsoredCurrency) {
 // or a limit is reached. A wallet that repeats its claim meanwhile gets the state of the first one.
 func (s *Sponsor) Claim(ctx context.Context, video model.VideoID, c model.SignedClaim) (model.ClaimStatus, error) {
 	const op = "origin/shop/sponsor.Claim"
-	payer := s.cfg.Payers[c.Chain]
-	if payer == nil {
+	if s.cfg.Payers[c.Chain] == nil {
 		return model.ClaimStatus{}, fault.New(op, fault.NotFound, "claims are not sponsored on chain %d: send the transaction yourself", c.Chain)
 	}
 
@@ -161,30 +162,28 @@ func (s *Sponsor) Claim(ctx context.Context, video model.VideoID, c model.Signed
 	if offer == nil || !slices.Contains(plans.Sales(*offer), c.SaleRef) {
 		return model.ClaimStatus{}, fault.At(op, fault.Invalid, "/contract", "the video does not offer this sale")
 	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if id, repeated := s.underWay[claimant{c.SaleRef, c.Wallet}]; repeated {
 		return s.Status(id)
 	}
-	if len(s.underWay) >= maxUnderWay {
-		return model.ClaimStatus{}, fault.New(op, fault.TooMany, "%d claims are pending: try again in a minute", maxUnderWay)
+	if len(s.running) >= maxRunning {
+		return model.ClaimStatus{}, errBusy()
 	}
-	if err := s.cfg.Limits.Take(c.Wallet, c.Client); err != nil {
-		return model.ClaimStatus{}, fault.New(op, fault.TooMany, "%s, or send the transaction yourself", fault.Detail(err))
-	}
+
 	status := model.ClaimStatus{ID: newID(), State: model.ClaimWaiting}
+	if err := s.admit(&acceptedClaim{SignedClaim: c, id: status.ID, askedAt: time.Now()}); err != nil {
+		return model.ClaimStatus{}, err
+	}
 	s.underWay[claimant{c.SaleRef, c.Wallet}] = status.ID
-	s.states.Add(status.ID, status)
-	s.tasks.Go(func() {
-		ctx, cancel := context.WithTimeout(s.life, claimTime)
-		defer cancel()
-		s.carryOut(ctx, payer, c, status)
-	})
+	s.states.ContainsOrAdd(status.ID, status) // it may have been sent already
 	return status, nil
 }
 
-// carryOut pays for a claim and keeps its state up to date.
-func (s *Sponsor) carryOut(ctx context.Context, payer Payer, c model.SignedClaim, status model.ClaimStatus) {
+// carryOut pays for a claim, keeps its state up to date meanwhile, and returns the last one.
+func (s *Sponsor) carryOut(ctx context.Context, c model.SignedClaim, id string) model.ClaimStatus {
+	status := model.ClaimStatus{ID: id}
 	sent := func(transaction string) {
 		status.State, status.Transaction = model.ClaimSent, transaction
 		s.states.Add(status.ID, status)
@@ -193,7 +192,7 @@ func (s *Sponsor) carryOut(ctx context.Context, payer Payer, c model.SignedClaim
 	var out model.Outcome
 	var err error
 	due.Backoff{Min: minRetry, Max: maxRetry}.Retry(ctx, func() bool {
-		out, err = s.pay(ctx, payer, c, status.ID, sent)
+		out, err = s.pay(ctx, s.cfg.Payers[c.Chain], c, id, sent)
 		return !mayPass(out, err)
 	})
 
@@ -204,12 +203,10 @@ func (s *Sponsor) carryOut(ctx context.Context, payer Payer, c model.SignedClaim
 			s.cfg.Limits.Fail(c.Wallet, c.Client)
 		}
 	}
-	s.mu.Lock()
-	s.states.Add(status.ID, status)
-	delete(s.underWay, claimant{c.SaleRef, c.Wallet})
-	s.mu.Unlock()
-	s.log.Info("claim completed", zap.String("wallet", c.Wallet.Short()), zap.Uint64("chain", uint64(c.Chain)), zap.String("state", string(status.State)), zap.Uint64("block", out.Block),
-		zap.String("reason", shorten(err, c.Wallet)))
+
+	s.log.Info("claim completed", zap.String("wallet", c.Wallet.Short()), zap.Uint64("chain", uint64(c.Chain)),
+		zap.String("state", string(status.State)), zap.Uint64("block", out.Block), zap.String("reason", shorten(err, c.Wallet)))
+	return status
 }
 
 // pay makes one attempt at a claim.
@@ -219,7 +216,7 @@ func (s *Sponsor) pay(ctx context.Context, payer Payer, c model.SignedClaim, id 
 		return model.Outcome{}, err
 	}
 	// A wallet can sign any number of claims for its next pass, but only one of them can succeed.
-	job := Job{Key: fmt.Sprint(jobPrefix(c), sale.Taken), Chain: c.Chain, Claim: id}
+	job := Job{Key: fmt.Sprint(jobPrefix(c), sale.Taken), Chain: c.Chain, Claim: id, Pass: sale.Pass}
 	if !sale.IsForToken() {
 		job.Free = true
 		return s.cfg.Ledger.Pay(ctx, job, sent, func(log model.PaymentLog) error { return payer.Claim(ctx, c, log) })
