@@ -50,10 +50,20 @@ func (d *Decider) readSales(ctx context.Context, points []readPoint, refs []mode
 			unread++
 		case r.sale.Pass.IsZero(): // not a sale
 		case r.token == nil || r.token.Finish():
-			sales = append(sales, r.sale)
+			sales = append(sales, d.withListedSymbol(r.sale))
 		}
 	}
 	return sales, unread
+}
+
+// withListedSymbol names a sale's token as its chain lists it. Polygon's bridged USDC.e calls itself USDC.
+func (d *Decider) withListedSymbol(s model.Sale) model.Sale {
+	for _, listed := range d.watchers[s.Chain].Chain().Currencies {
+		if listed.Token == s.TokenPrice.Token {
+			s.TokenPrice.Symbol = listed.Symbol
+		}
+	}
+	return s
 }
 
 // expectedDetails returns the calls that followed a sale's state the last time. They fill in a copy, which is dropped.

@@ -55,7 +55,7 @@ type Obstacle string
 // The obstacles.
 const (
 	TooLittle     Obstacle = "funds"
-	TokenPaused   Obstacle = "paused"
+	TokenPaused   Obstacle = "paused"  // for everybody, or the issuer has blocked the sale
 	WalletBlocked Obstacle = "blocked" // by the token's issuer
 )
 

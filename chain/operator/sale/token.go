@@ -64,7 +64,10 @@ func (r *TokenReader) Reads() []Read {
 		return out
 	}
 	// USDT spells the function with a capital L.
-	isBlockedAtTether := append(crypto.Keccak256([]byte("isBlackListed(address)"))[:4], common.LeftPadBytes(wallet[:], 32)...)
+	isBlockedAtTether := func(account common.Address) []byte {
+		return append(crypto.Keccak256([]byte("isBlackListed(address)"))[:4], common.LeftPadBytes(account[:], 32)...)
+	}
+
 	return []Read{
 		{token.PackDecimals(), func(b []byte) {
 			decimals, err := token.UnpackDecimals(b)
@@ -76,7 +79,10 @@ func (r *TokenReader) Reads() []Read {
 		{token.PackAllowance(wallet, sale), amount(&s.Allowance)},
 		{token.PackPaused(), flag(&r.paused)},
 		{token.PackIsBlacklisted(wallet), flag(&r.blocked)},
-		{isBlockedAtTether, flag(&r.blocked)},
+		{isBlockedAtTether(wallet), flag(&r.blocked)},
+		// To buyers, a blocked sale is like a pause. USDT would take their money, but never release it.
+		{token.PackIsBlacklisted(sale), flag(&r.paused)},
+		{isBlockedAtTether(sale), flag(&r.paused)},
 		{token.PackName(), func(b []byte) { r.name = text(b) }},
 		{token.PackVersion(), func(b []byte) { r.version = text(b) }},
 		{token.PackDOMAINSEPARATOR(), func(b []byte) { r.separator, _ = token.UnpackDOMAINSEPARATOR(b) }},

@@ -3,6 +3,7 @@ package sale_test
 import (
 	"bytes"
 	"math/big"
+	"strings"
 	"testing"
 
 	"github.com/ethereum/go-ethereum/common"
@@ -33,10 +34,13 @@ func read(token answers) (model.Sale, bool) {
 	s := model.Sale{SaleRef: model.SaleRef{Chain: 1, Contract: model.Address{1}}}
 	s.TokenPrice.Amount = "9000000"
 	s.TokenPrice.Token = model.Address(common.HexToAddress("0xA0b86991c6218b36c1d19D4a2e9Eb0cE3606eB48"))
-	reader := sale.NewTokenReader(&s, model.Wallet{2})
+	wallet := model.Wallet{2}
+	reader := sale.NewTokenReader(&s, wallet)
 	for _, r := range reader.Reads() {
 		for signature, result := range token {
-			if len(result) > 0 && bytes.HasPrefix(r.Data, crypto.Keccak256([]byte(signature))[:4]) {
+			signature, about, _ := strings.Cut(signature, " of the ")
+			argument := map[string][]byte{"sale": s.Contract[:], "wallet": wallet[:]}[about]
+			if len(result) > 0 && bytes.HasPrefix(r.Data, crypto.Keccak256([]byte(signature))[:4]) && bytes.HasSuffix(r.Data, argument) {
 				r.Take(result)
 			}
 		}
@@ -60,8 +64,10 @@ func TestTokenSaysWhetherAndHowAWalletPays(t *testing.T) {
 		{"one unit is missing", "balanceOf(address)", word(8_999_999), "2", model.TooLittle},
 		{"the balance is unknown", "balanceOf(address)", nil, "2", ""},
 		{"paused", "paused()", word(1), "2", model.TokenPaused},
-		{"blocked by Circle", "isBlacklisted(address)", word(1), "2", model.WalletBlocked},
-		{"blocked by Tether", "isBlackListed(address)", word(1), "2", model.WalletBlocked},
+		{"blocked by Circle", "isBlacklisted(address) of the wallet", word(1), "2", model.WalletBlocked},
+		{"blocked by Tether", "isBlackListed(address) of the wallet", word(1), "2", model.WalletBlocked},
+		{"sale blocked by Circle", "isBlacklisted(address) of the sale", word(1), "2", model.TokenPaused},
+		{"sale blocked by Tether", "isBlackListed(address) of the sale", word(1), "2", model.TokenPaused},
 	} {
 		token := usdc()
 		token[c.function] = c.result

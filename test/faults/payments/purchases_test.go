@@ -31,7 +31,7 @@ func newDollarSale(t *testing.T, s setup) *giveaway {
 		g.must(g.truth.Client().Call(nil, "anvil_setCode", dollar, bindings.DollarRuntime))
 	}
 	var sale struct{ Contract string }
-	terms := map[string]any{"creator": g.viewer.address, "number": 100, "price": map[string]string{"amount": "9000000", "symbol": "USDC"}}
+	terms := map[string]any{"creator": g.viewer.address, "number": 100, "price": map[string]string{"amount": "9000000", "token": chains.DevDollar}}
 	wait.Eventually(t, "the watcher sees the token", func(ctx context.Context) error {
 		return g.call(ctx, http.MethodPost, "/v1/passes/"+g.pass+"/sales", terms, &sale)
 	})
@@ -41,11 +41,17 @@ func newDollarSale(t *testing.T, s setup) *giveaway {
 
 // buyer gives a wallet the money for three passes, and has it sign the first purchase.
 func (g *giveaway) buyer(s signer) signedClaim {
-	mint := &types.DynamicFeeTx{ChainID: big.NewInt(harness.ChainID), Nonce: g.nonceAt(g.viewer, 0), To: &dollar, Gas: 1_000_000,
-		GasTipCap: gwei(1), GasFeeCap: gwei(100), Data: bindings.NewDollar().PackMint(s.address, big.NewInt(3*dollarPrice))}
-	g.must(g.chain.Submit(types.MustSignNewTx(g.viewer.key, types.LatestSignerForChainID(mint.ChainID), mint)))
-	wait.Until(g.t, "the wallet has its dollars", func() bool { return g.dollarsOf(s.address) > 0 })
+	g.tellDollar(bindings.NewDollar().PackMint(s.address, big.NewInt(3*dollarPrice)))
 	return g.signClaim(s)
+}
+
+// tellDollar calls the token, and waits for the block.
+func (g *giveaway) tellDollar(data []byte) {
+	call := &types.DynamicFeeTx{ChainID: big.NewInt(harness.ChainID), Nonce: g.nonceAt(g.viewer, 0), To: &dollar, Gas: 1_000_000,
+		GasTipCap: gwei(1), GasFeeCap: gwei(100), Data: data}
+	tx := types.MustSignNewTx(g.viewer.key, types.LatestSignerForChainID(call.ChainID), call)
+	g.must(g.chain.Submit(tx))
+	rpctest.Receipt(g.t, g.truth, tx.Hash())
 }
 
 func (g *giveaway) dollarsOf(account common.Address) int64 {
@@ -65,7 +71,11 @@ func TestWalletsWithoutCoinsBuyForDollars(t *testing.T) {
 	t.Parallel()
 	hardfork.Each(t, func(t *testing.T, amsterdam bool) {
 		g := newDollarSale(t, setup{amsterdam: amsterdam, roundTrip: harness.ProviderDelay})
-		for _, wallet := range []signer{g.keyWallet(0), g.undeployedWallet()} {
+		wallets := []signer{g.keyWallet(0), g.undeployedWallet()}
+		if !amsterdam { // it needs anvil
+			wallets = append(wallets, g.delegatedWallet())
+		}
+		for _, wallet := range wallets {
 			c := g.buyer(wallet)
 			g.awaitPass(c, g.send(c))
 			g.wantOnePassForOnePrice(c)

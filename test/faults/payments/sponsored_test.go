@@ -1,6 +1,7 @@
 package payments
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -47,7 +48,7 @@ func newGiveaway(t *testing.T, s setup) *giveaway {
 	edge, err := g.cluster.Add("edge-1", netlab.Loopback, model.EdgeRole)
 	g.must(err)
 	edge.Config.Edge.PublicURL = byName(edge.Base)
-	g.origin.Config.Origin.Claims.PerAddress = 100
+	g.origin.Config.Origin.Claims.PerAddress = cmp.Or(s.perAddress, 100)
 	g.restartWithLimit(g.limit)
 	g.edge, g.browser = edge.Base, g.cluster.Viewer().Patient()
 

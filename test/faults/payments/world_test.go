@@ -72,6 +72,9 @@ type setup struct {
 	roundTrip  time.Duration    // to each provider; 0 for the usual one
 	// oneProvider leaves the second out. The first is also used by WebSocket.
 	oneProvider bool
+
+	perAddress   int    // sponsored claims of a network, if there is an edge; 0 for 100
+	dollarSymbol string // under which the stand-in for USDC is listed; empty for the default
 }
 
 // newWorld starts a world in which the operator pays up to 1 ETH a day, and has made a collection of monthly passes.
@@ -94,6 +97,10 @@ func startWorld(t testing.TB, s setup) *world {
 	if s.oneProvider {
 		chain.RPC[1] = strings.Replace(chain.RPC[0], "http", "ws", 1)
 	}
+	if s.dollarSymbol != "" {
+		chain.Currencies = []model.ListedCurrency{{Symbol: s.dollarSymbol, Token: dollar.Hex(), Decimals: 6}}
+	}
+
 	w.cluster = harness.Deploy(t)
 	w.cluster.Chains = []conf.Chain{chain}
 	var err error

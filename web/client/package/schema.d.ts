@@ -6121,7 +6121,7 @@ export interface components {
             /** @description What the wallet has of the token. */
             funds?: string;
             /**
-             * @description Why the wallet cannot pay now.
+             * @description Why the wallet cannot pay now. It is also `paused` if the token's issuer has blocked the sale.
              * @enum {string}
              */
             obstacle?: "funds" | "paused" | "blocked";

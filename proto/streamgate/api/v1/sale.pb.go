@@ -349,7 +349,7 @@ type Sale struct {
 	Balance *string `protobuf:"bytes,20,opt,name=balance,proto3,oneof" json:"balance,omitempty"`
 	// What the wallet has of the token.
 	Funds *string `protobuf:"bytes,21,opt,name=funds,proto3,oneof" json:"funds,omitempty"`
-	// Why the wallet cannot pay now.
+	// Why the wallet cannot pay now. It is also `paused` if the token's issuer has blocked the sale.
 	Obstacle      *string `protobuf:"bytes,22,opt,name=obstacle,proto3,oneof" json:"obstacle,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
