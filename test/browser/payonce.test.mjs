@@ -167,7 +167,7 @@ test('a buyer whose wallet gave no answer is sent there, and can pay if nothing 
     await b.watch.press('get-pass');
     await page.getByText('Your wallet has not said whether it sent the payment').first().waitFor();
     await inspect(page, 'payonce-unanswered');
-    await page.getByRole('button', { name: 'Nothing was sent: pay now' }).waitFor({ timeout: 120_000 });
+    await page.getByRole('button', { name: 'My wallet shows no payment: pay now' }).waitFor({ timeout: 120_000 });
     await inspect(page, 'payonce-again');
     await insist(b.watch);
   };

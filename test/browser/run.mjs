@@ -6,7 +6,7 @@ import { basename } from 'node:path';
 import { startDemo } from './demo.mjs';
 import { main } from './tiers.mjs';
 
-const hangBound = 15 * 60_000; // for one file
+const hangBound = 25 * 60_000; // for one file; payonce.test.mjs makes over 70 purchases
 
 // MAIN=yes runs the tests that are marked `main`: in these files, unless others are named.
 const withMain = ['revocation.test.mjs', 'embed.test.mjs', 'studio.test.mjs'];

@@ -142,7 +142,7 @@ step('a buyer who cannot pay is told before signing, and buys once they can', as
   await inspect(b.page, 'stablecoin-too-little');
   await isRefusedWith(tooLittle);
   await tell(dollar, 'setPaused', true);
-  await isRefusedWith('The issuer of USDC has paused all payments.');
+  await isRefusedWith('The issuer of USDC has stopped payments to this sale.');
   await tell(dollar, 'setPaused', false);
   await isRefusedWith(tooLittle);
   assert.deepEqual(b.signed(), []);

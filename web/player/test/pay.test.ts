@@ -124,6 +124,14 @@ it('does not offer to pay again while the transaction is in the pool', async () 
   expect(b.slow.mock.calls).toEqual([[undefined]]);
 });
 
+it('offers that in the end if a mined transaction has bought nothing', async () => {
+  const b = buyerAt(forCoins);
+  b.reads = { eth_getTransactionByHash: { blockNumber: '0x9' } };
+  await b.press();
+  await b.wait(700);
+  expect(b.slow.mock.calls).toEqual([[undefined], [expect.any(Function)]]);
+});
+
 it('asks again after a refusal in the wallet, and next month', async () => {
   const b = buyerAt(forCoins);
   b.send.mockRejectedValueOnce(new WalletError({ code: 4001 }));

@@ -33,7 +33,7 @@ const checkoutOf = (shop: Shop, { name }: Wallet, say: Say): Checkout => ({
   isWaiting: () => !shop.hasArrived(),
   asks: () => say(t('Answer it in {wallet}. Its window may be behind this one.', { wallet: name })),
   onItsWay: (detail) => say(detail || t('Your pass is on its way')),
-  slow: (run) => say(slowText(), run && { label: t('Nothing was sent: pay now'), action: 'pay-again', run }),
+  slow: (run) => say(slowText(), run && { label: t('My wallet shows no payment: pay now'), action: 'pay-again', run }),
 });
 
 /** Returns false if the purchase has failed, after saying why. With true, the caller reads the library again. */

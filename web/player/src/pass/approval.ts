@@ -43,6 +43,6 @@ async function sendUnlessPending(p: Purchase, approval: WalletTransaction): Prom
 }
 
 async function isPending(p: Purchase, hash: string): Promise<boolean> {
-  const sent = await p.read<{ blockNumber?: string | null }>('eth_getTransactionByHash', hash);
+  const sent = await p.transaction(hash);
   return !!sent && !sent.blockNumber;
 }

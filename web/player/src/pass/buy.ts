@@ -70,7 +70,7 @@ const checkoutOf = (p: Parts, { chain }: Plan, { name }: Wallet): Checkout => ({
   asks: () => show(p, name, '', [backChoice(p)]),
   onItsWay: (detail = '') => show(p, '', detail, []),
   slow(payAgain) {
-    const again = payAgain ? [{ label: t('Nothing was sent: pay now'), action: 'pay-again', run: payAgain }] : [];
+    const again = payAgain ? [{ label: t('My wallet shows no payment: pay now'), action: 'pay-again', run: payAgain }] : [];
     show(p, '', slowText(), [backChoice(p), ...again]);
   },
 });

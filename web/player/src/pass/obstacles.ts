@@ -8,7 +8,8 @@ import { priceOf, tokenText } from './offertexts';
 export function obstacleText(s: SaleOffer): string {
   if (!s.price || !s.obstacle) return '';
   const token = { token: s.price.symbol };
-  if (s.obstacle === 'paused') return t('The issuer of {token} has paused all payments. Try again later.', token);
+  if (s.obstacle === 'paused')
+    return t('The issuer of {token} has stopped payments to this sale. Try again later.', token);
   if (s.obstacle === 'blocked') return t('The issuer of {token} has blocked this wallet.', token);
   const amounts = { funds: tokenText(s.funds ?? '0', s.price), price: priceOf(s), chain: chainName(s.chain) };
   return t('This wallet has {funds} on {chain}, and the pass costs {price}. Add some, and then buy it.', amounts);

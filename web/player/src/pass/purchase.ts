@@ -110,6 +110,10 @@ export class Purchase {
     return this.now.sold >= this.now.supply ? t('The passes have just sold out.') : t('The sale has just ended.');
   }
 
+  async transaction(hash: string | undefined): Promise<{ blockNumber?: string | null } | undefined> {
+    return hash ? await this.read('eth_getTransactionByHash', hash) : undefined;
+  }
+
   /** There may never be one: a Safe returns another hash, and speeding up changes it. */
   async receipt(hash: string | undefined): Promise<Receipt | undefined> {
     return hash ? await this.read<Receipt>('eth_getTransactionReceipt', hash) : undefined;

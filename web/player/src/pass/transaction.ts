@@ -9,6 +9,8 @@ import type { Purchase } from './purchase';
 /** A buyer who returns after so long need not wait before they can pay again. */
 const abandonedAfter = 600_000; // ms
 
+const isAbandoned = ({ at }: Payment): boolean => Date.now() - at > abandonedAfter;
+
 /** With its chainId, a wallet that has changed chains meanwhile refuses the transaction. Returns the hash. */
 export async function request({ wallet, account }: Purchase, transaction?: WalletTransaction): Promise<string> {
   return String(await wallet.request?.('eth_sendTransaction', [{ ...transaction, from: account }]));
@@ -54,7 +56,7 @@ export async function followTransaction(p: Purchase, payment: Payment): Promise<
     if (!noted) throw new Error(t('The purchase did not go through.'));
     await throwIfFailed(p, noted);
 
-    const isOverdue = isSlow || Date.now() - noted.at > abandonedAfter;
+    const isOverdue = isSlow || isAbandoned(noted);
     if (paysAgain || !isOverdue) return paysAgain;
 
     const canPayAgain = !(await isUnderWay(p, noted));
@@ -76,10 +78,12 @@ async function throwIfFailed(p: Purchase, payment: Payment): Promise<void> {
   throw new Error(together(p.whyOver() || t('The purchase did not go through.'), cost));
 }
 
-/** Any waiting transaction of the account may be the payment, under a hash that the page has not learnt. */
-async function isUnderWay(p: Purchase, { id }: Payment): Promise<boolean> {
-  if (id && (await p.read('eth_getTransactionByHash', id))) return true;
+async function isUnderWay(p: Purchase, payment: Payment): Promise<boolean> {
+  const sent = await p.transaction(payment.id);
+  // The transaction of a smart account can succeed although the purchase inside it has failed.
+  if (sent) return !sent.blockNumber || !isAbandoned(payment);
 
+  // Any waiting transaction of the account may be the payment, under a hash that the page has not learnt.
   const count = async (at: string): Promise<number> => Number(await p.read('eth_getTransactionCount', p.account, at));
   return (await count('latest')) < (await count('pending'));
 }
