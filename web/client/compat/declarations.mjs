@@ -26,7 +26,7 @@ export const growing = {
     ['0.5', 'recovered_passkey recovery_link', unpinned],
     ['0.6', 'offer_link royalty sale stripe_account'],
   ],
-  'PassHolder.source': [['0.6', 'card', unpinned]],
+  'PassHolder.source': [['0.6', 'card']],
 };
 
 const preamble = `/** A pin adds the releases whose new values it hides, and token_sales if its own release has them. */

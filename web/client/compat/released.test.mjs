@@ -24,9 +24,8 @@ for (const release of released) {
   });
 }
 
-test('without a pin, the previous release differs only in a value that is older than pins', () => {
-  const known = released.at(-1) === '0.5' ? ['Answer.listPassHolders.holders.source can now be "card"'] : [];
-  assert.deepEqual(breaksBetween(clientOf(released.at(-1)), today), known);
+test('programs for the previous release need no pin', () => {
+  assert.deepEqual(breaksBetween(clientOf(released.at(-1)), today), []);
 });
 
 test('the manual names each enum that may grow', () => {

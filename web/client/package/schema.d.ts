@@ -5637,7 +5637,7 @@ export interface components {
              * @description Missing if the origin does not know who minted it.
              * @enum {string}
              */
-            source?: "gift" | "link" | "sale" | Since<"0.6", "card">;
+            source?: "gift" | "link" | "sale" | PinnedSince<"0.6", "card">;
             order_id?: string;
             /** @enum {string} */
             state: "arriving" | "failed" | "held" | "expired" | "renewing" | "taking_back" | "gone";
