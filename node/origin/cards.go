@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/hkdf"
 	"crypto/sha256"
+	"errors"
 	"strings"
 
 	"go.uber.org/zap"
@@ -40,7 +41,7 @@ func (r *role) buildCards(outbox *mail.Outbox) (err error) {
 	o := r.Conf.Origin
 	cfg := cards.Config{Store: r.rows.Bucket("cards"), Passes: r.passes, Secrets: r.cardKeys.secrets, Key: r.cardKeys.signing,
 		APIURL: o.Cards.URL(), PollInterval: o.Cards.Poll(), PublicURL: strings.TrimSuffix(o.PublicURL, "/"),
-		IsTestChain: chains.IsTest, Tell: r.stream.events.Append, Log: r.Log.Named("cards")}
+		IsTestChain: chains.IsTest, Tell: r.stream.events.Append, Log: r.Log.Named("cards"), TokensOf: cluster{r}.tokensOf}
 	if outbox != nil {
 		cfg.SendLink = func(order passes.Order) error {
 			_, err := outbox.SendLinks([]passes.Order{order}, false)
@@ -61,6 +62,19 @@ func (r *role) buildCards(outbox *mail.Outbox) (err error) {
 		return r.cards.CloseWithdrawn(ctx, r.catalog.IsGone)
 	})
 	return nil
+}
+
+// tokensOf returns the first page of a wallet's tokens, from a watcher's index.
+func (c cluster) tokensOf(ctx context.Context, pass model.TokenRef, w model.Wallet) (ids []string, _ error) {
+	page, err := c.Index(ctx, model.IndexQuery{List: model.ListTokens, Chain: pass.Chain, Contract: pass.Contract, Wallet: w})
+	if err != nil {
+		return nil, errors.Join(err, c.Track(ctx, pass)) // a pass that no gate names is not indexed yet
+	}
+
+	for _, h := range page.Holdings {
+		ids = append(ids, h.Token)
+	}
+	return ids, nil
 }
 
 // Membership returns the membership that pays for a wallet's pass.

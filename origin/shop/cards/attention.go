@@ -64,6 +64,8 @@ func (o order) advice() string {
 		return "Stripe says that " + what + ", which StreamGate cannot interpret: check it there. Paid time is kept"
 	case entitlement.Duplicate:
 		return "order " + o.DuplicateOf + " pays for the same time: refund the one that the customer does not want, and the other goes on"
+	case entitlement.PaidOnChain:
+		return "the wallet also has a pass for this time from a sale on the chain: refund this order, unless the customer wants both"
 	case entitlement.InvoiceDelayed:
 		return "Stripe has not charged the member's invoice for three days: charge or void it there, or the pass runs out"
 	case entitlement.EndedEarly:

@@ -33,7 +33,7 @@ type Sealer interface {
 	Open(sealed []byte, about string) ([]byte, error)
 }
 
-// Config configures a Service. All fields but Transport, PublicURL and SendLink are required.
+// Config configures a Service. All fields but Transport, PublicURL, SendLink and TokensOf are required.
 type Config struct {
 	Store        Store
 	Passes       *passes.Service
@@ -47,6 +47,8 @@ type Config struct {
 	Tell         func(context.Context, ...model.Event) error // ignores an event whose key it has seen
 	SendLink     func(passes.Order) error                    // emails it once; nil without email
 	Log          *zap.Logger
+	// TokensOf asks a watcher for the ids of a wallet's tokens.
+	TokensOf func(context.Context, model.TokenRef, model.Wallet) ([]string, error)
 }
 
 // Service sells passes by card. Safe for concurrent use.

@@ -144,7 +144,7 @@ func (r *reconciliation) remindOthers() error {
 // conclude renews the pass for an order, and stores how that stands.
 func (r *reconciliation) conclude(ctx context.Context, o order, isUnfinished bool) error {
 	was := o.State
-	want := r.wanted.Orders[o.ID]
+	want := r.withChainSales(ctx, o, r.wanted.Orders[o.ID])
 	o.Token = r.held[r.passOrder].Token
 	o.NextAt = want.NextAt
 	o.Substitute = want.Substitute

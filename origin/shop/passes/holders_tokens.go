@@ -2,6 +2,7 @@ package passes
 
 import (
 	"context"
+	"slices"
 	"strconv"
 	"time"
 
@@ -99,4 +100,19 @@ func (s Holders) Verify(ctx context.Context, contract model.Address, all []*Hold
 		return err
 	})
 	return fault.Wrap("origin/shop/passes.Verify", err)
+}
+
+// AnyValidAt asks the chain whether a wallet has one of some tokens, and that is still valid at a time.
+func (s Holders) AnyValidAt(ctx context.Context, contract model.Address, w model.Wallet, tokens []string, at time.Time) (bool, error) {
+	c, err := s.deployed(contract)
+	if err != nil {
+		return false, err
+	}
+
+	states, _, err := c.payer.States(ctx, contract, tokens...)
+	isValid := func(st model.PassState) bool {
+		lasts := st.Expires.IsZero() || st.Expires.After(at)
+		return st.Owner == w && lasts
+	}
+	return slices.ContainsFunc(states, isValid), fault.Wrap("origin/shop/passes.AnyValidAt", err)
 }

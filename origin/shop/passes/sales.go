@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/rand"
 	"slices"
+	"strconv"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
@@ -201,6 +202,12 @@ func (s Sales) Of(contract model.Address) (out []Sale) {
 	}
 	slices.SortFunc(out, func(a, b Sale) int { return b.CreatedAt.Compare(a.CreatedAt) })
 	return out
+}
+
+// Mints reports whether a token id is one of this sale's. It is false for a sale that was made elsewhere.
+func (t Terms) Mints(token string) bool {
+	id, err := strconv.ParseUint(token, 10, 64)
+	return err == nil && t.FirstID > 0 && id >= t.FirstID && id < t.FirstID+saleRange
 }
 
 // Find returns the terms of a sale, and whether it was open when it was last read.

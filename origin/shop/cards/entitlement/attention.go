@@ -16,6 +16,7 @@ const (
 	PaidWithoutPass Attention = "paid_without_pass"
 	UnknownState    Attention = "unknown_state"
 	Duplicate       Attention = "duplicate"
+	PaidOnChain     Attention = "paid_on_chain" // package cards adds it
 	InvoiceDelayed  Attention = "invoice_delayed"
 	EndedEarly      Attention = "ended_early"     // long after a partial refund, which may have been a favour
 	RenewedByHand   Attention = "renewed_by_hand" // so the pass outlasts a refund

@@ -1,0 +1,49 @@
+package payments
+
+import (
+	"context"
+	"errors"
+	"math/big"
+	"net/http"
+	"strings"
+	"testing"
+
+	"github.com/ethereum/go-ethereum/common"
+	"github.com/ethereum/go-ethereum/core/types"
+
+	"github.com/streamgate/streamgate/contracts/bindings"
+	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/wait"
+)
+
+func TestCardsABuyerWhoAlsoPaysOnTheChainNeedsAttention(t *testing.T) {
+	w := newCardWorld(t, noPoll)
+	w.run("passes", "sell", w.pass, "--number", "5", "--price", "0.01", "--creator", w.newAccount().address.Hex())
+	w.awaitOutput("open", "passes", "sales", w.pass)
+	var list struct {
+		Sales []struct{ Contract common.Address }
+	}
+	w.must(w.ask(t.Context(), http.MethodGet, "/v1/passes/"+w.pass+"/sales", nil, &list))
+
+	price := w.sell("--price", "9 EUR")
+	twice, once := w.bought(price), w.bought(price)
+	w.chain.Fund(twice.address, gwei(1e9))
+	w.must(w.chain.Submit(types.MustSignNewTx(twice.key, types.LatestSignerForChainID(big.NewInt(harness.ChainID)),
+		&types.DynamicFeeTx{To: &list.Sales[0].Contract, Data: bindings.NewPassSale().PackClaim(), Value: gwei(1e7),
+			Gas: 400_000, GasTipCap: gwei(1), GasFeeCap: gwei(50)})))
+	w.deliverAll()
+	w.awaitPasses(twice.address, 2)
+
+	wait.Eventually(t, "the order needs attention", func(context.Context) error {
+		if out := w.run("cards", "settle", twice.id(), "--json"); !strings.Contains(out, "paid_on_chain") {
+			return errors.New(out)
+		}
+		return nil
+	})
+
+	w.run("cards", "settle", once.id())
+	w.run("cards", "refund", twice.id())
+	if out := w.run("cards", "orders", "--attention"); strings.Contains(out, "card-") {
+		t.Errorf("after the refund: %s", out)
+	}
+}
