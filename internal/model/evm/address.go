@@ -46,7 +46,9 @@ func ParseAddress(s string) (model.Address, error) {
 	}
 	digits := s[2:]
 	if digits != strings.ToLower(digits) && digits != strings.ToUpper(digits) && s != Checksum(a) {
-		return model.Address{}, fault.New("internal/model/evm.ParseAddress", fault.Invalid, "address %q has a typing mistake or a wrong checksum (EIP-55 expects %s)", s, Checksum(a))
+		// The error has no corrected form, because that would make the mistake acceptable.
+		return model.Address{}, fault.New("internal/model/evm.ParseAddress", fault.Invalid,
+			"address %q has a typing mistake or a wrong checksum (EIP-55): copy it again from its source", s)
 	}
 	return a, nil
 }

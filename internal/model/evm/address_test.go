@@ -46,3 +46,10 @@ func FuzzParseAddress(f *testing.F) {
 		}
 	})
 }
+
+func TestAMistypedAddressIsNotOfferedWithItsChecksum(t *testing.T) {
+	_, err := evm.ParseAddress("0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAee")
+	if err == nil || strings.Count(err.Error(), "0x") != 1 {
+		t.Errorf("%v", err)
+	}
+}
