@@ -95,7 +95,9 @@ its removal. Members and nodes that it invited stay, as do wallets that viewers 
 that runs this command stays too, with what it created. After replacing the admin token, use "admin".
 
 Its sales, royalties and links to other shops end for good, and its Stripe account takes no new
-checkouts. To keep one of these, run 'streamgate grant confirm' first.`,
+checkouts. To keep one of these, run 'streamgate grant confirm' first.
+
+The member or key itself keeps working until 'streamgate member remove' or 'streamgate key end'.`,
 		Example: "  streamgate grant revoke member:c2vk5n7qtu\n  streamgate grant revoke key:x7q2m4kd5a",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return api.With(func(c *client.Client) error {

@@ -113,6 +113,16 @@ func TestAConfirmedGrantOutlastsItsMaker(t *testing.T) {
 	w.wantMoney("admin", "sale")
 }
 
+func TestAFreeSaleIsRevokedToo(t *testing.T) {
+	w := open(t, cluster{})
+	w.want(202, nil, "POST", crewPath+"/sales", `{"number":5}`)
+	if g := w.wantMoney("admin", "sale")[0]; g.Name != "Crew, free" || g.Payee != "" {
+		t.Errorf("%+v", g)
+	}
+	w.revoke("admin", 1)
+	w.wantProblem(200, `"state":"ending"`, "GET", crewPath+"/sales", "")
+}
+
 func TestALinkOfAnEarlierReleaseIsListedWithoutAMaker(t *testing.T) {
 	w := open(t, cluster{})
 	_, err := w.catalog.EditOffer(t.Context(), catalog.OfSeries("knots"), func(o *model.Offer) { o.URL = otherShop })
@@ -165,6 +175,9 @@ func TestARestrictedKeyDirectsNoMoney(t *testing.T) {
 		{"PUT", "/v1/cards", `{"key":"` + otherLiveKey + `","force":true}`},
 		{"DELETE", "/v1/cards?force=true"},
 		{"POST", before[2].path() + ":confirm"},
+		{"POST", "/v1/card_orders/" + w.buy(`{"price":"9 EUR"}`) + ":refund"},
+		{"POST", crewPath + "/card_sales", `{"price":"1 EUR"}`},
+		{"POST", crewPath + "/sales", `{"number":5}`},
 		{"POST", crewPath + "/sales", saleBody},
 		{"POST", "/v1/sales:prepare", `{"chain":1,"pass":"` + crew + `",` + saleBody[1:]},
 		{"POST", crewPath + "/sales/" + wallet.String() + ":offer"},
@@ -181,7 +194,6 @@ func TestARestrictedKeyDirectsNoMoney(t *testing.T) {
 	}
 
 	// Its everyday work goes on.
-	w.by(key, 202, "POST", crewPath+"/sales", `{"number":5}`)
 	w.by(key, 202, "POST", clonedPath+":setProfile", `{"description":"Sails","owner":"`+bob+`"}`)
 	w.by(key, 200, "PATCH", clonedPath+"/offer", linkBody)
 	if after := w.wantMoney("", "offer_link", "royalty", "stripe_account"); !slices.Equal(before, after) {

@@ -17,7 +17,7 @@ after(() => browser.close());
 
 async function choose(within, name) {
   await within.getByRole('button', { name, exact: true }).click();
-  await page.getByRole('alertdialog').getByRole('button', { name, exact: true }).click();
+  await page.getByRole('alertdialog').getByRole('button', { name }).click();
 }
 
 test('the owner keeps one sale, revokes the rest, and confirms the Stripe account', async () => {

@@ -62,9 +62,6 @@ func (s *Handlers) disconnectCards(w http.ResponseWriter, r *http.Request) error
 	if err := s.whoPays(); err != nil {
 		return err
 	}
-	if err := s.Money.Allow(account.CallerOf(r.Context())); err != nil {
-		return err
-	}
 	if err := s.Cards.Disconnect(r.Context(), r.URL.Query().Get("force") == "true"); err != nil {
 		return err
 	}

@@ -98,9 +98,9 @@ func (s *Handlers) AccountRoutes() []rest.Route {
 		// cards.go. The key decides who gets the money, so only owners change it.
 		{Pattern: "GET /v1/cards", Scope: account.VideosRead, Handle: s.getCards},
 		{Pattern: "PUT /v1/cards", Scope: account.PeopleWrite, Handle: s.connectCards, Action: "cards.connect", Secret: true},
-		{Pattern: "DELETE /v1/cards", Scope: account.PeopleWrite, Handle: s.disconnectCards, Action: "cards.disconnect"},
+		{Pattern: "DELETE /v1/cards", Scope: account.PeopleWrite, Handle: s.unrestricted(s.disconnectCards), Action: "cards.disconnect"},
 		{Pattern: "GET /v1/card_orders", Scope: account.SessionsRead, Handle: s.listCardOrders},
-		{Pattern: "POST /v1/card_orders/{order}:refund", Scope: account.PeopleWrite, Handle: s.changeCardOrder((*cards.Service).Refund),
+		{Pattern: "POST /v1/card_orders/{order}:refund", Scope: account.PeopleWrite, Handle: s.unrestricted(s.changeCardOrder((*cards.Service).Refund)),
 			Action: "cardOrder.refund"},
 		{Pattern: "POST /v1/card_orders/{order}:settle", Scope: account.VideosWrite, Handle: s.changeCardOrder((*cards.Service).Settle),
 			Action: "cardOrder.settle"},
@@ -113,13 +113,13 @@ func (s *Handlers) AccountRoutes() []rest.Route {
 			Action: "passes.stopRenewals"},
 		// cards_sales.go
 		{Pattern: "GET /v1/passes/{contract}/card_sales", Scope: account.VideosRead, Handle: s.ownCollection(s.listCardSales)},
-		{Pattern: "POST /v1/passes/{contract}/card_sales", Scope: account.VideosWrite, Handle: s.ownCollection(withBody(s.sellByCard)),
+		{Pattern: "POST /v1/passes/{contract}/card_sales", Scope: account.VideosWrite, Handle: s.unrestricted(s.ownCollection(withBody(s.sellByCard))),
 			Action: "cardSale.create"},
 		{Pattern: "POST /v1/passes/{contract}/card_sales/{sale}:end", Scope: account.VideosWrite, Handle: s.ownCollection(s.endCardSale),
 			Action: "cardSale.end"},
 
 		// sales_prepare.go
-		{Pattern: "POST /v1/sales:prepare", Scope: account.VideosWrite, Handle: s.prepareSale},
+		{Pattern: "POST /v1/sales:prepare", Scope: account.VideosWrite, Handle: s.unrestricted(s.prepareSale)},
 		{Pattern: "GET /v1/sales/{contract}", Scope: account.VideosRead, Handle: with(contractOf, s.sale)},
 
 		// offers.go

@@ -174,7 +174,7 @@ func (s *Handlers) sellPasses(w http.ResponseWriter, r *http.Request, c passes.C
 		return err
 	}
 
-	approve := func(ref model.SaleRef) error { return s.Money.NoteSale(account.CallerOf(r.Context()), ref, terms) }
+	approve := func(ref model.SaleRef) error { return s.Money.NoteSale(account.CallerOf(r.Context()), ref) }
 	made, data, err := s.Passes.Sales.Sell(r.Context(), c.Contract,
 		passes.NewSale{Terms: terms, ByCreator: in.ByWallet, Key: saleKey(r), Approve: approve})
 	if err != nil {

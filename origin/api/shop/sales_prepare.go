@@ -98,9 +98,6 @@ func saleKey(r *http.Request) string {
 // checkSeller fails if the creator's wallet could not collect the money, or could not let a sale mint a pass that was
 // made here.
 func (s *Handlers) checkSeller(ctx context.Context, sale NewSale) error {
-	if err := s.Money.Allow(account.CallerOf(ctx)); err != nil && sale.Price != "0" {
-		return err
-	}
 	if s.Passes == nil {
 		return nil
 	}

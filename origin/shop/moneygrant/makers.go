@@ -25,9 +25,8 @@ type maker struct {
 	At time.Time `json:"at"`
 
 	// These describe a sale that was made elsewhere, as it was read when it was offered. Its terms never change.
-	Name   string `json:"name,omitempty"`
-	Payee  string `json:"payee,omitempty"`
-	IsFree bool   `json:"free,omitempty"`
+	Name  string `json:"name,omitempty"`
+	Payee string `json:"payee,omitempty"`
 }
 
 // hashID is long enough that nobody finds another payee with the id of an owner's.
@@ -72,9 +71,7 @@ func (r *Registry) withMakers(kind Kind, grants map[string]Grant) ([]Grant, erro
 	var out []Grant
 	for id, g := range grants {
 		m := makers[id]
-		if !m.IsFree {
-			out = append(out, Grant{ID: id, Name: cmp.Or(g.Name, m.Name), Payee: cmp.Or(g.Payee, m.Payee), By: m.By, At: m.At})
-		}
+		out = append(out, Grant{ID: id, Name: cmp.Or(g.Name, m.Name), Payee: cmp.Or(g.Payee, m.Payee), By: m.By, At: m.At})
 	}
 	return out, nil
 }

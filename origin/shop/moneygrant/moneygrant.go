@@ -37,7 +37,7 @@ const (
 type Grant struct {
 	ID     string
 	Name   string // what is paid for
-	Payee  string // a wallet, a URL or a Stripe account; empty if it is unknown
+	Payee  string // a wallet, a URL or a Stripe account; empty for a free sale, or if it is unknown
 	By     string // as in account.Caller.Actor; empty if it is unknown
 	At     time.Time
 	Paused bool // a Stripe account that is revoked, and still gets renewals
@@ -139,7 +139,8 @@ func (r *Registry) Allow(who account.Caller) error {
 		return fault.New(op, fault.Forbidden, "%s lost access during the request", who)
 	case r.cfg.Accounts.Restricted(entry):
 		return fault.New(op, fault.Forbidden,
-			"%s cannot change where money goes, because whoever created the key was removed, demoted or revoked: ask an owner for a new key", who)
+			"%s cannot sell, refund or change where money goes, because whoever created the key was removed, demoted or revoked: "+
+				"ask an owner for a new key", who)
 	}
 	return nil
 }

@@ -32,6 +32,9 @@ func (r *Registry) royalties() map[string]Grant {
 	for _, c := range r.collections() {
 		if p := c.Profile; p != nil && !p.Owner.IsZero() {
 			name := fmt.Sprintf("%s, %g %%", c.Name, float64(p.RoyaltyBps)/100)
+			if p.State == passes.Failed {
+				name += " (the chain has another profile)"
+			}
 			out[royaltyID(c.Contract, p.Owner)] = Grant{Name: name, Payee: evm.Checksum(p.Owner)}
 		}
 	}

@@ -10,44 +10,34 @@ import (
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/internal/model/plans"
 	"github.com/streamgate/streamgate/origin/account"
-	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
 func saleID(ref model.SaleRef) string { return fmt.Sprintf("%d-%s", ref.Chain, ref.Contract) }
 
-func isFree(priceWei string) bool { return priceWei == "0" }
-
-func saleName(sale model.Sale) string {
-	return strings.TrimPrefix(sale.PassName+", "+plans.PriceOf(sale), ", ")
+// describe gives a free sale no payee.
+func describe(sale model.Sale) Grant {
+	price, payee := plans.PriceOf(sale), evm.Checksum(sale.Creator)
+	if sale.Price == "0" {
+		price, payee = "free", ""
+	}
+	return Grant{Name: strings.TrimPrefix(sale.PassName+", "+price, ", "), Payee: payee}
 }
 
 // NoteSale must succeed before a new sale of a managed pass is stored. It takes no lock of the passes.
-func (r *Registry) NoteSale(who account.Caller, ref model.SaleRef, terms passes.Terms) error {
-	if isFree(terms.Price) {
-		return nil
-	}
+func (r *Registry) NoteSale(who account.Caller, ref model.SaleRef) error {
 	if err := r.Allow(who); err != nil {
 		return err
 	}
 	return r.record(who, Sale, saleID(ref), maker{})
 }
 
-// noteOfferedSale records who first offers a sale that was made elsewhere. One that cannot be read counts as paid.
+// noteOfferedSale records who first offers a sale that was made elsewhere.
 func (r *Registry) noteOfferedSale(who account.Caller, ref model.SaleRef, read []model.Sale) error {
-	managed, isManaged := r.cfg.Catalog.ManagedSale(ref)
-	m := maker{IsFree: isFree(managed.Price)}
-	for _, sale := range read {
-		if sale.SaleRef == ref {
-			m = maker{Name: saleName(sale), Payee: evm.Checksum(sale.Creator), IsFree: isFree(sale.Price)}
-		}
-	}
-	if !m.IsFree {
-		if err := r.Allow(who); err != nil {
-			return err
-		}
+	if err := r.Allow(who); err != nil {
+		return err
 	}
 
-	if isManaged {
+	if _, isManaged := r.cfg.Catalog.ManagedSale(ref); isManaged {
 		hasMaker, err := r.makers.Has(rowOf(Sale, saleID(ref)))
 		if err != nil || hasMaker {
 			return err
@@ -57,7 +47,12 @@ func (r *Registry) noteOfferedSale(who account.Caller, ref model.SaleRef, read [
 	if err != nil || isOffered {
 		return err
 	}
-	return r.record(who, Sale, saleID(ref), m)
+
+	var g Grant
+	if i := slices.IndexFunc(read, func(sale model.Sale) bool { return sale.SaleRef == ref }); i >= 0 {
+		g = describe(read[i])
+	}
+	return r.record(who, Sale, saleID(ref), maker{Name: g.Name, Payee: g.Payee})
 }
 
 // sales returns those that are offered, and those that can mint a managed pass, which anybody can buy from.
@@ -75,13 +70,12 @@ func (r *Registry) sales() (map[string]Grant, error) {
 			ref := model.SaleRef{Chain: c.Chain, Contract: sale.Contract}
 			_, isOffered := out[saleID(ref)]
 			isWithdrawn := sale.Ending && !isOffered
-			if isFree(sale.Price) || sale.Closed || isWithdrawn {
+			if sale.Closed || isWithdrawn {
 				delete(out, saleID(ref))
 				continue
 			}
 
-			name := saleName(model.Sale{SaleRef: ref, PassName: c.Name, Price: sale.Price, TokenPrice: sale.TokenPrice})
-			out[saleID(ref)] = Grant{Name: name, Payee: evm.Checksum(sale.Creator)}
+			out[saleID(ref)] = describe(model.Sale{SaleRef: ref, PassName: c.Name, Creator: sale.Creator, Price: sale.Price, TokenPrice: sale.TokenPrice})
 		}
 	}
 	return out, err

@@ -227,7 +227,9 @@ func (c *collection) summary() Collection {
 	if c.profile != nil {
 		status := c.profile.ProfileStatus
 		if changes := c.profileChanges(); changes != "" && status.State == Done {
-			status.State, status.Detail = Failed, "it was changed outside this origin, and has "+changes+": save the profile again to restore it"
+			status.State = Failed
+			status.Detail = "it was changed outside this origin, and has " + changes +
+				". Unless you did that, tell the operator that the paying key may be stolen. Saving the profile again restores it"
 		}
 		out.Profile = &status
 	}

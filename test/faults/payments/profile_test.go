@@ -28,7 +28,7 @@ func (r *runbook) awaitRoyalty(owner model.Address, bps uint16) (found model.Pas
 	wait.Eventually(r.t, "the chain has the royalty, and the origin knows that", func(context.Context) (err error) {
 		found, err = operator.ProfileOf(r.read(operator.ProfileCall()))
 		shown := r.streamgate("passes list --json")
-		if err != nil || found.Owner != owner || found.RoyaltyBps != bps || strings.Contains(shown, "waiting") {
+		if err != nil || found.Owner != owner || found.RoyaltyBps != bps || strings.Contains(shown, `"state": "waiting"`) {
 			return fmt.Errorf("%+v, %s: %w", found, shown, err)
 		}
 		return nil

@@ -4199,7 +4199,7 @@ export interface components {
             replaces?: string;
             /** @description An order for the same wallet that pays for the same time. */
             duplicate_of?: string;
-            /** @description Why somebody must look at it; detail says what to do. More kinds may be added to these: unfulfilled, duplicate, refund_failed, dispute_won, paid_without_pass, invoice_delayed, ended_early, renewed_by_hand, unknown_state. */
+            /** @description Why somebody must look at it; detail says what to do. More kinds may be added to these: unfulfilled, duplicate, refund_failed, dispute_won, paid_without_pass, invoice_delayed, ended_early, renewed_by_hand, unknown_state, paid_on_chain. */
             attention?: string;
         };
         /** @description The payments that renew a pass. */
@@ -5278,7 +5278,7 @@ export interface components {
              * @enum {string}
              */
             creator_status?: "ended" | "restricted";
-            /** @description Where the money goes: the wallet of a sale or a royalty, the URL of an offer_link, or a Stripe account. Missing for a sale that was made elsewhere and was not read when it was offered. */
+            /** @description Where the money goes: the wallet of a sale or a royalty, the URL of an offer_link, or a Stripe account. Missing for a free sale, and for one that was made elsewhere and was not read when it was offered. */
             payee?: string;
             /** @description As in StripeAccount. */
             paused?: boolean;

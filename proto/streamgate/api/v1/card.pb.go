@@ -485,7 +485,8 @@ type CardOrder struct {
 	// An order for the same wallet that pays for the same time.
 	DuplicateOf *string `protobuf:"bytes,14,opt,name=duplicate_of,json=duplicateOf,proto3,oneof" json:"duplicate_of,omitempty"`
 	// Why somebody must look at it; detail says what to do. More kinds may be added to these: unfulfilled, duplicate,
-	// refund_failed, dispute_won, paid_without_pass, invoice_delayed, ended_early, renewed_by_hand, unknown_state.
+	// refund_failed, dispute_won, paid_without_pass, invoice_delayed, ended_early, renewed_by_hand, unknown_state,
+	// paid_on_chain.
 	Attention     *string `protobuf:"bytes,15,opt,name=attention,proto3,oneof" json:"attention,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -46,7 +46,7 @@ type Grant struct {
 	// Set if that member or key has lost access, or is a restricted key. Only in lists, for callers with people:read.
 	CreatorStatus *string `protobuf:"bytes,11,opt,name=creator_status,json=creatorStatus,proto3,oneof" json:"creator_status,omitempty"`
 	// Where the money goes: the wallet of a sale or a royalty, the URL of an offer_link, or a Stripe account. Missing for a
-	// sale that was made elsewhere and was not read when it was offered.
+	// free sale, and for one that was made elsewhere and was not read when it was offered.
 	Payee *string `protobuf:"bytes,12,opt,name=payee,proto3,oneof" json:"payee,omitempty"`
 	// As in StripeAccount.
 	Paused        *bool `protobuf:"varint,13,opt,name=paused,proto3,oneof" json:"paused,omitempty"`

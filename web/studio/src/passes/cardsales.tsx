@@ -63,7 +63,12 @@ export function CardSales({ pass }: { pass: Pass }): JSX.Element {
       {sales.length > 0 && (
         <ul class="sheet" aria-label={t('Prices by card')}>
           {sales.map((s) => (
-            <Line key={s.id} sale={s} isPaused={list.data?.videos === 'gone'} changed={reload} />
+            <Line
+              key={s.id}
+              sale={s}
+              isPaused={list.data?.videos === 'gone' || !!cards.data?.account?.paused}
+              changed={reload}
+            />
           ))}
         </ul>
       )}
