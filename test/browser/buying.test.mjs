@@ -147,6 +147,7 @@ test('a purchase that is stuck in the pool offers a way back, and is not sent ag
   await b.watch.awaitState('denied');
 
   await b.page.reload();
+  await b.reads('An earlier payment may still arrive.');
   await b.watch.press('get-pass');
   await b.reads('Your pass is on its way');
   assert.equal(b.sent().length, 1);

@@ -4,6 +4,7 @@ import { spoken, t } from '../lang';
 import { dateOf, endedText, renewalText } from '../pass/ending';
 import { limitText, obstacleText } from '../pass/obstacles';
 import { isFree, salesOf, takeBackText, units } from '../pass/offertexts';
+import { hasUnfinishedPayment } from '../pass/payment';
 import { isEnough } from '../pass/plans';
 import { type Needs, shortId } from '../pass/rule';
 import { notClaimed, type Page } from '../state';
@@ -27,6 +28,11 @@ export function deniedText(p: Page, { audience = '', passkey, isOffered }: Conte
   if (pending) return { title: refusedTitle(p.refusal), text: t('The video starts by itself once the pass is confirmed.') };
   const open = sales.find((s) => s.open && !s.obstacle) ?? sales.find((s) => s.open);
   if (p.reason === notClaimed && p.detail) return { title: t('You did not get the pass'), text: p.detail };
+  if (sales.some((s) => hasUnfinishedPayment(s, p.refusal?.wallet ?? ''))) {
+    const text = t('An earlier payment may still arrive. Check your wallet before you pay in another way.');
+    return { title: refusedTitle(p.refusal), text };
+  }
+
   const limit = open || passkey ? '' : limitText(sales);
   const endedAt = endOf(p.refusal);
   if (endedAt) {
@@ -86,7 +92,9 @@ function offer(s: SaleOffer): string {
   if (s.price && s.claim)
     return t('{left} of {supply} are left. Buy one with one signature and no network fee, and the video starts by itself.', left);
   if (!isFree(s)) return t('{left} of {supply} are left. Buy one, and the video starts by itself.', left);
-  return s.claim ? t('{left} of {supply} free ones are left: no fee, no coins needed. Claim one, and the video starts by itself.', left) : t('{left} of {supply} free ones are left. Claim one, and the video starts by itself.', left);
+  return s.claim && s.coins_wei === '0'
+    ? t('{left} of {supply} free ones are left: no fee, no coins needed. Claim one, and the video starts by itself.', left)
+    : t('{left} of {supply} free ones are left. Claim one, and the video starts by itself.', left);
 }
 
 /** What a wallet has of what a rule asks for. */

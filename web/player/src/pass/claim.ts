@@ -3,16 +3,11 @@ import { type ClaimStatus, Problem } from '../api/api';
 import { words } from '../api/errors';
 import { t } from '../lang';
 import { said } from '../text/words';
-import type { Payment, SignedClaim } from './payment';
+import { hasExpired, type Payment, type SignedClaim } from './payment';
 import type { Purchase } from './purchase';
-
-/** Longer than the 15 minutes for which edges make a claim valid. */
-const expiredAfter = 1_200_000; // ms
 
 /** The signature is certain not to be redeemed, so the buyer can pay in another way. */
 export class ClaimRefused extends Error {}
-
-export const hasExpired = ({ claim, at }: Payment): boolean => !!claim && Date.now() - at > expiredAfter;
 
 const pathOf = ({ video }: SignedClaim): string => `/v1/videos/${encodeURIComponent(video)}/claims`;
 

@@ -5,11 +5,11 @@ import { WalletError } from '../signin/walleterror';
 import type { Wallet } from '../signin/wallets';
 import { together } from '../text/words';
 import { approve } from './approval';
-import { ClaimRefused, followClaim, hasExpired, sendClaim } from './claim';
+import { ClaimRefused, followClaim, sendClaim } from './claim';
 import { lacksCoins, needsCoinsText } from './failure';
 import { switchTo } from './network';
 import { obstacleText } from './obstacles';
-import { type Payment, PaymentNote } from './payment';
+import { hasExpired, type Payment, PaymentNote } from './payment';
 import { type Checkout, Purchase, pause } from './purchase';
 import { followTransaction, sendTransaction } from './transaction';
 

@@ -4,6 +4,8 @@ import type { SaleOffer } from '../api/api';
 
 /** How long other tabs may need to see a write. */
 const spreadsWithin = 500; // ms
+/** Longer than the 15 minutes for which edges make a claim valid. */
+const expiredAfter = 1_200_000; // ms
 
 /** A signed claim, as the edge takes it. Sending it again is harmless. */
 export interface SignedClaim {
@@ -22,6 +24,14 @@ export interface Payment {
   claim?: SignedClaim;
   /** The claim's id or the transaction's hash, once an answer has told it. */
   id?: string;
+}
+
+export const hasExpired = ({ claim, at }: Payment): boolean => !!claim && Date.now() - at > expiredAfter;
+
+/** Whether a payment at this sale may still succeed. */
+export function hasUnfinishedPayment(sale: SaleOffer, account: string): boolean {
+  const noted = new PaymentNote('purchase', sale, account).read();
+  return !!noted && noted.sale === sale.contract && sale.open && sale.taken <= noted.taken && !hasExpired(noted);
 }
 
 /** For browsers that store nothing. */
