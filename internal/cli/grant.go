@@ -89,7 +89,8 @@ func (r revoked) print(d Deps) error {
 }
 
 func grantRevokeCmd(d Deps, api *kit.API) *cobra.Command {
-	return &cobra.Command{Use: "revoke ACTOR", Short: "Revoke everything that a member or key created, including keys, webhooks and sales", Args: cobra.ExactArgs(1),
+	return &cobra.Command{Use: "revoke ACTOR", Short: "Revoke everything that a member or key created, including keys, webhooks and sales",
+		Args: cobra.ExactArgs(1),
 		Long: `Revoke everything that a member or key created, itself or through its keys. This also works after
 its removal. Members and nodes that it invited stay, as do wallets that viewers linked. The key
 that runs this command stays too, with what it created. After replacing the admin token, use "admin".

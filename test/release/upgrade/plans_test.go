@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http/httptest"
+	"strings"
 	"testing"
 
 	"github.com/streamgate/streamgate/internal/model"
@@ -66,6 +67,22 @@ func (s seller) awaitOffer(edge, want string) {
 	})
 }
 
+// confirmGrants expects one sale and the Stripe account. A link to the origin's own price is no grant.
+func (s seller) confirmGrants(payee string) {
+	s.t.Helper()
+	var list struct {
+		Grants []struct{ Kind, ID, Payee string }
+	}
+	s.call("GET", "/v1/grants?kind=sale,offer_link,stripe_account", nil, &list)
+	if len(list.Grants) != 2 || !strings.EqualFold(list.Grants[0].Payee, payee) || list.Grants[1].Kind != "stripe_account" {
+		s.t.Fatalf("%+v", list)
+	}
+
+	for _, g := range list.Grants {
+		s.call("POST", "/v1/grants/"+g.Kind+"/"+g.ID+":confirm", nil, nil)
+	}
+}
+
 func TestStoredOffersSellAsPlans(t *testing.T) {
 	was, now := builds(t)
 	if fromBefore(t, "0.5") {
@@ -96,6 +113,7 @@ func TestStoredOffersSellAsPlans(t *testing.T) {
 	site.run(t, "origin-1", now)
 	s.awaitOffer(older, "Buy for 79 EUR, 1 sales")
 	s.awaitOffer(newer, "Buy for 79 EUR, 1 sales, 0.02 ETH, 79 EUR, 129 EUR")
+	s.confirmGrants(site.guest.Address)
 
 	var checkout struct{ URL, Secret string }
 	s.call("POST", "/v1/checkouts", map[string]string{"sale": hidden, "wallet": site.guest.Address}, &checkout)

@@ -176,7 +176,9 @@ function Rows({ page, may, actor, changed }: Shared & { page: Page }): JSX.Eleme
             ) : (
               <p>{g.expires_at && t('Expires {when}', { when: relative(g.expires_at) })}</p>
             )}
-            {may && revocable(g) && <ConfirmButton class="plain" label={t('Revoke')} question={revokeQuestion(g.kind)} yes={t('Revoke')} does={() => revoke(g)} />}
+            {may && revocable(g) && (
+              <ConfirmButton class="plain" label={t('Revoke')} question={revokeQuestion(g.kind)} yes={t('Revoke')} does={() => revoke(g)} />
+            )}
           </article>
         ))}
       </div>
@@ -200,7 +202,9 @@ export function CreatedBy({ maker, close, ...shared }: Shared & { maker: Maker; 
       {page && page.grants.length > 0 && <Rows page={page} {...shared} />}
       {Boolean(linked) && <p>{t('Wallets that viewers linked on your site stay linked, because the viewers signed for them. This command lists them:')} <code>streamgate grant list --kind viewer_link --created-by {maker.actor}</code></p>}
       <div class="buttons">
-        {shared.may && page?.grants.some(revocable) && <ConfirmButton label={t('Revoke all')} question={revokeAllQuestion(page.grants)} yes={t('Revoke all')} does={revokeAll} />}
+        {shared.may && page?.grants.some(revocable) && (
+          <ConfirmButton label={t('Revoke all')} question={revokeAllQuestion(page.grants)} yes={t('Revoke all')} does={revokeAll} />
+        )}
         <button type="button" class="plain" onClick={close}>{t('Close')}</button>
       </div>
       <Fault error={act.error ?? error ?? links.error} />

@@ -50,6 +50,12 @@ function roleName(role: string): string {
   return role;
 }
 
+const removalQuestion = (name: string): string =>
+  t(
+    'Remove {name}? They lose access at once, and their invitations and links end. Their keys, webhooks and sales keep working until you revoke them.',
+    { name },
+  );
+
 function roleQuestion(name: string, role: string): string {
   if (role === 'owner') return t('Make {name} an owner? Owners can do everything, including removing you.', { name });
   return t('Change the role of {name} to “{role}”? Any of their invitations and links that this role cannot create end for good. Their keys and webhooks keep working.', { name, role: roleName(role) });
@@ -109,7 +115,10 @@ export function People({ me }: { me: Me }): JSX.Element {
                   {may && m.id !== me.id
                     ? <select aria-label={t('Role of {name}', { name: m.name || short(m.wallet) })} value={role?.of === m.id ? role.to : m.role} onChange={(e) => setRole({ of: m.id, to: e.currentTarget.value })}>{roles.map((r) => <option key={r} value={r}>{roleName(r)}</option>)}</select>
                     : <p>{roleName(m.role)}</p>}
-                  {may && m.id !== me.id && <ConfirmButton class="plain" label={t('Remove')} question={t('Remove {name}? They lose access at once, and their invitations and links end. Their keys, webhooks and sales keep working until you revoke them.', { name: m.name || short(m.wallet) })} yes={t('Remove')} does={() => change('DELETE', `/v1/members/${m.id}`, undefined, makerOf(m))} />}
+                  {may && m.id !== me.id && (
+                    <ConfirmButton class="plain" label={t('Remove')} question={removalQuestion(makerOf(m).name)} yes={t('Remove')}
+                      does={() => change('DELETE', `/v1/members/${m.id}`, undefined, makerOf(m))} />
+                  )}
                   {may && m.id !== me.id && <div class="recovery"><Recovery id={m.id} name={m.name} changed={changed} /></div>}
                   {role?.of === m.id && role.to !== m.role && <Confirm question={roleQuestion(makerOf(m).name, role.to)} yes={t('Change role')} close={() => setRole(undefined)} does={() => change('PATCH', `/v1/members/${m.id}`, { role: role.to }, role.to === 'owner' ? undefined : makerOf(m))} />}
                 </article>
