@@ -184,8 +184,12 @@ func randomRun(w *world, seed uint64) {
 		return err
 	}
 	w.setUpBatches()
+
+	// A misfortune comes every three blocks, which is less than one transaction takes with a distant provider.
+	misfortunes := *requests / 2
+	w.outage = time.Duration(misfortunes) * 3 * blockTime
 	failures := make([]error, len(buyers))
-	w.duringMisfortunes(random, *requests/2, true, func() {
+	w.duringMisfortunes(random, misfortunes, true, func() {
 		var acting sync.WaitGroup
 		for i, b := range buyers {
 			acting.Go(func() { failures[i] = w.act(b) })

@@ -38,7 +38,9 @@ func (w *world) call(ctx context.Context, method, path string, in, out any) erro
 
 // post repeats a request until it succeeds, as a shop or a buyer does.
 func (w *world) post(path string, in, out any) error {
-	return wait.For(w.t.Context(), "POST "+path, func(ctx context.Context) error { return w.call(ctx, http.MethodPost, path, in, out) })
+	return wait.Within(w.t.Context(), w.outage+wait.HangBound, "POST "+path, func(ctx context.Context) error {
+		return w.call(ctx, http.MethodPost, path, in, out)
+	})
 }
 
 // awaitState waits until a state is the wanted one. "failed" ends the wait.
@@ -226,7 +228,7 @@ func (w *world) awaitStop(wallets []string, reason string) (arrived int) {
 	w.t.Helper()
 	const quietBlocks = 20 // longer than the origin's first pauses between retries
 	lastMoved := w.chain.Head()
-	wait.Eventually(w.t, "the gifts stop", func(ctx context.Context) error {
+	err := wait.Within(w.t.Context(), w.outage+wait.HangBound, "the gifts stop", func(ctx context.Context) error {
 		var page struct {
 			Wallets []struct{ Wallet, State, Detail string }
 		}
@@ -248,6 +250,7 @@ func (w *world) awaitStop(wallets []string, reason string) (arrived int) {
 		}
 		return fmt.Errorf("they are %v", states)
 	})
+	w.must(err)
 	if time.Now().UTC().Day() != w.day {
 		w.t.Skip("the daily limit began anew at midnight")
 	}

@@ -61,6 +61,9 @@ type world struct {
 	requests  sync.WaitGroup // in the background
 	leaked    atomic.Bool    // a key was found, and reported
 	pass      string         // the collection, once created
+
+	// outage is how long the test itself may keep the origin from working. That time is no hang.
+	outage time.Duration
 }
 
 // setup is how a world differs from the usual one.
