@@ -55,7 +55,7 @@ func (r *Registry) noteOfferedSale(who account.Caller, ref model.SaleRef, read [
 	return r.record(who, Sale, saleID(ref), maker{Name: g.Name, Payee: g.Payee})
 }
 
-// sales returns those that are offered, and those that can mint a managed pass, which anybody can buy from.
+// sales returns those that are offered, and the known sales of managed passes, because anybody can call a sale's contract.
 func (r *Registry) sales() (map[string]Grant, error) {
 	offers, err := r.cfg.Catalog.StoredOffers()
 	out := map[string]Grant{}
