@@ -1,6 +1,7 @@
 package conf
 
 import (
+	"bytes"
 	"slices"
 
 	"go.yaml.in/yaml/v3"
@@ -36,7 +37,11 @@ func Write(c Config) ([]byte, error) {
 
 // WriteChanged encodes the settings of c that differ from the defaults. People can read such a
 // file, and a later release can change the defaults of the others.
-func WriteChanged(c Config) ([]byte, error) {
+// It indents by four spaces, on which operators' scripts rely.
+func WriteChanged(c Config) ([]byte, error) { return WriteChangedIndented(c, 4) }
+
+// WriteChangedIndented is WriteChanged with another indentation. The manual indents by two spaces.
+func WriteChangedIndented(c Config, spaces int) ([]byte, error) {
 	const op = "internal/conf.WriteChanged"
 	var now, usual yaml.Node
 	if err := now.Encode(c); err != nil {
@@ -46,8 +51,12 @@ func WriteChanged(c Config) ([]byte, error) {
 		return nil, fault.As(op, fault.Invalid, err)
 	}
 	prune(&now, &usual)
-	b, err := yaml.Marshal(&now)
-	return b, fault.As(op, fault.Invalid, err)
+
+	var out bytes.Buffer
+	enc := yaml.NewEncoder(&out)
+	enc.SetIndent(spaces)
+	err := enc.Encode(&now)
+	return out.Bytes(), fault.As(op, fault.Invalid, err)
 }
 
 // prune removes the settings of a mapping that are the same as usual, and returns whether any are

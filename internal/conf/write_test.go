@@ -66,3 +66,15 @@ func TestWrittenDefaultsHaveOnlySettingsOfTheSecondRelease(t *testing.T) {
 		}
 	}
 }
+
+func TestWrittenFilesKeepTheirIndentation(t *testing.T) {
+	c := conf.Default()
+	c.Node.Name = "edge-1"
+
+	if b, err := conf.WriteChanged(c); err != nil || !strings.HasPrefix(string(b), "node:\n    name: edge-1\n") {
+		t.Errorf("by default: %q, %v", b, err)
+	}
+	if b, err := conf.WriteChangedIndented(c, 2); err != nil || !strings.HasPrefix(string(b), "node:\n  name: edge-1\n") {
+		t.Errorf("with two spaces: %q, %v", b, err)
+	}
+}
