@@ -152,6 +152,9 @@ func PublicHosts(c *conf.Config) []string {
 	if c.ServesCreators() { // for commands on the same machine
 		out = append(out, "localhost", "127.0.0.1", "::1")
 	}
+	if c.ServesCreators() && c.Has(model.EdgeRole) { // PublicURL is the edge's
+		out = append(out, c.Origin.Host())
+	}
 	for _, a := range c.Node.PublicAddresses {
 		if ip, err := netip.ParseAddr(a); err == nil {
 			out = append(out, ip.String())

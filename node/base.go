@@ -71,6 +71,9 @@ type Base struct {
 	Watchers   *decide.Client       // asks watchers who may watch
 	TrustSync  *trust.Sync          // shares Trust with the other nodes
 
+	// Studio is set by an origin that shares the port of the edge, which is built after it.
+	Studio *Studio
+
 	passed   *verdict.Record // which versions have passed on this node
 	public   *publicCert     // nil without an ACME authority
 	started  time.Time

@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"crypto/tls"
 	"net/http"
 	"net/netip"
 	"time"
@@ -47,6 +48,14 @@ func (s Service) addTo(g *lifecycle.Group) {
 		return
 	}
 	g.Go(s.Name, s.Run)
+}
+
+// Studio is an origin's server for creators. It converts to edge/listener.Studio.
+type Studio struct {
+	Host     string
+	TLS      *tls.Config
+	Handler  http.Handler
+	Stopping func()
 }
 
 // Viewers are the viewers of an edge, in numbers.

@@ -4,6 +4,8 @@ import (
 	"context"
 	"crypto/tls"
 	"crypto/x509"
+	"net"
+	"net/http"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -125,9 +127,26 @@ func (b *Base) keepPublicCertificate(p *Parts) error {
 	if err != nil {
 		return err
 	}
+
+	if cfg.Challenge == acme.HTTP && !b.Conf.RedirectAnswersChallenge() {
+		if err := p.ServePlainHTTP("acme.http_addr", c.HTTPAddr, http.NotFoundHandler()); err != nil {
+			return err
+		}
+	}
 	b.public = &publicCert{renewer: k}
 	p.AddService("certificate authority", k.Run)
 	p.AddCheck(k.Check)
+	return nil
+}
+
+// ServePlainHTTP opens a port without TLS. It answers the authority's HTTP challenge, and h gets all other requests.
+func (p *Parts) ServePlainHTTP(setting, addr string, h http.Handler) error {
+	ln, err := net.Listen("tcp", addr)
+	if err != nil {
+		return fault.As(setting, fault.Unavailable, err)
+	}
+
+	p.AddService(setting, func(ctx context.Context) error { return acme.ServeHTTP(ctx, ln, h) })
 	return nil
 }
 

@@ -19,8 +19,8 @@ type connections struct {
 	metrics   *Metrics
 }
 
-func newConnections(transport string, perClient int, m *Metrics) *connections {
-	return &connections{fairshare.New(maxConnections, perClient), transport, m}
+func newConnections(transport string, total, perClient int, m *Metrics) *connections {
+	return &connections{fairshare.New(total, perClient), transport, m}
 }
 
 // Enter implements fairshare.Limiter.

@@ -65,7 +65,7 @@ func TestClosedConnectionMakesRoom(t *testing.T) {
 func TestWholeSchoolConnectsFromOneAddress(t *testing.T) {
 	const pupils = 2000
 	for _, transport := range []string{"tcp", "quic"} {
-		open := newConnections(transport, 0, NewMetrics(prometheus.NewRegistry()))
+		open := newConnections(transport, maxConnections, 0, NewMetrics(prometheus.NewRegistry()))
 		for i := range pupils {
 			if err := open.Enter(school); err != nil {
 				t.Fatalf("%s: connection %d of %d: %v", transport, i+1, pupils, err)
@@ -75,7 +75,7 @@ func TestWholeSchoolConnectsFromOneAddress(t *testing.T) {
 }
 
 func TestGreedyAddressesLeaveRoomForOthers(t *testing.T) {
-	open := newConnections("quic", 0, NewMetrics(prometheus.NewRegistry()))
+	open := newConnections("quic", maxConnections, 0, NewMetrics(prometheus.NewRegistry()))
 	taken := 0
 	for i := range 15 {
 		for greedy := netip.PrefixFrom(netip.AddrFrom4([4]byte{198, 51, 100, byte(i)}), 32); open.Enter(greedy) == nil; {

@@ -1,5 +1,5 @@
 // Package listener accepts viewers' connections. One port number serves HTTP/1.1 and HTTP/2 over
-// TCP, and HTTP/3 over UDP.
+// TCP, and HTTP/3 over UDP. An origin on the same node can share it (studio.go).
 //
 // It limits connections by client address, tunes the kernel's buffers, and stops gracefully. Of
 // the edge's packages, only this one uses quic-go. A handler that writes an HTTP/3 response

@@ -41,6 +41,8 @@ const (
 type Config struct {
 	Addr string      // host:port, the same for TCP and UDP
 	TLS  *tls.Config // certificate for both; cloned
+	// Studio gets the requests for its name; nil if the edge has the port to itself.
+	Studio *Studio
 	// PerClient is how many connections an IPv4 address or IPv6 /64 may have, over TCP and over
 	// QUIC each; 0 for a share of the free slots.
 	PerClient int
@@ -84,12 +86,18 @@ type Listener struct {
 	tcp   net.Listener
 	udp   *net.UDPConn // nil with NoHTTP3
 	waits packets.Waits
+
+	studioRequests *Requests // apart from those of viewers, for which a draining edge waits
 }
 
 // New opens the port, for TCP and UDP.
 func New(cfg Config) (*Listener, error) {
 	const op = "edge/listener.New"
-	l := &Listener{Config: cfg}
+	l := &Listener{Config: cfg, studioRequests: NewRequests()}
+	if cfg.Studio != nil {
+		l.TLS = cfg.Studio.withCertificate(cfg.TLS)
+	}
+
 	if err := l.bind(); err != nil {
 		return nil, fault.As(op, fault.Unavailable, err)
 	}
@@ -150,20 +158,24 @@ func (l *Listener) Serve(ctx context.Context, h http.Handler) error {
 	// requests under way can finish.
 	serving, stop := context.WithCancel(context.Background())
 	defer stop()
-	h = l.behindProxies(h)
+
+	h = l.routeByName(l.behindProxies(h))
+	limits := l.limits()
 	reconnects := cmp.Or(l.Reconnects, &Reconnects{})
 	unused := &unusedConnections{count: NewRequests()}
 	h12 := &http.Server{
 		Handler: reconnects.overTCP(h), TLSConfig: secureTLS(l.TLS), ReadHeaderTimeout: readHeaderTimeout,
 		IdleTimeout:    l.idleTimeout(),
-		MaxHeaderBytes: maxHeaderBytes, BaseContext: func(net.Listener) context.Context { return serving },
+		MaxHeaderBytes: limits.headerBytes, BaseContext: func(net.Listener) context.Context { return serving },
 		ConnContext: l.withWriteSlots, ConnState: func(c net.Conn, s http.ConnState) { l.Open.noteTCP(c, s); unused.note(c, s) },
 		ErrorLog: zap.NewStdLog(l.Log.WithOptions(zap.IncreaseLevel(zap.ErrorLevel))), // clients cause failed handshakes, so they are not logged as errors
 		// WriteByteTimeout drops a connection whose client takes no byte at all, because a reset
 		// of its streams would not arrive.
 		HTTP2: &http.HTTP2Config{MaxConcurrentStreams: maxStreams, SendPingTimeout: pingAfter, PingTimeout: pingTimeout, WriteByteTimeout: pingTimeout,
-			MaxReadFrameSize: maxFrame, MaxReceiveBufferPerStream: http2Window, MaxReceiveBufferPerConnection: connectionWindow},
+			MaxReadFrameSize: maxFrame, MaxReceiveBufferPerStream: max(http2Window, limits.uploadWindow),
+			MaxReceiveBufferPerConnection: max(connectionWindow, limits.uploadWindow)},
 	}
+
 	ended := make(chan error, 2)
 	var servers sync.WaitGroup
 	all, stopAccepting, closeUDP := []server{h12}, func() {}, func() {}
@@ -179,7 +191,7 @@ func (l *Listener) Serve(ctx context.Context, h http.Handler) error {
 		h3 := reconnects.overQUIC(func() *http3.Server {
 			return &http3.Server{
 				Handler: noteActivity(h), ConnContext: onConnect,
-				MaxHeaderBytes: maxHeaderBytes, ReadHeaderTimeout: cmp.Or(l.HeaderTimeout, readHeaderTimeout),
+				MaxHeaderBytes: limits.headerBytes, ReadHeaderTimeout: cmp.Or(l.HeaderTimeout, readHeaderTimeout),
 			}
 		})
 		all = append(all, h3)
@@ -205,7 +217,11 @@ func (l *Listener) Serve(ctx context.Context, h http.Handler) error {
 	stopAccepting()
 	_ = ln.Close() // ServeTLS may have done so
 	<-accepted
+
 	l.Stopping()
+	if l.Studio != nil {
+		l.Studio.Stopping()
+	}
 	unused.wait(cmp.Or(l.StopTimeout, firstRequestTime))
 	l.shutDown(&servers, all, stop)
 	closeUDP()

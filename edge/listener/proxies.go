@@ -22,7 +22,7 @@ func (l *Listener) acceptTCP() net.Listener {
 	if l.ProxyProtocol {
 		ln = l.Proxies.Listen(ln, l.Log)
 	}
-	ln = fairshare.ListenBehind(ln, newConnections("tcp", l.PerClient, l.Metrics), l.Proxies.Trusts)
+	ln = fairshare.ListenBehind(ln, newConnections("tcp", l.limits().connections, l.PerClient, l.Metrics), l.Proxies.Trusts)
 	return batchingListener{forwarded.WarnOfHeaders(ln, l.ProxyProtocol, l.Log)}
 }
 

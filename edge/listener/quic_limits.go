@@ -42,7 +42,7 @@ const (
 // listenQUIC accepts QUIC connections on l.udp, and calls busy when many viewers watch, or no longer
 // do. The transport must be closed last.
 func (l *Listener) listenQUIC(busy func(bool)) (*quic.Transport, *acceptQueue, error) {
-	open := newConnections("quic", l.PerClient, l.Metrics)
+	open := newConnections("quic", l.limits().connections, l.PerClient, l.Metrics)
 	tr := &quic.Transport{Conn: packets.Wrap(l.udp, &l.waits, busy), ConnectionIDLength: packets.ConnectionIDLength,
 		// After a restart, this tells viewers at once that their old connection is gone (RFC 9000,
 		// 10.3), so that they need not wait for a timeout.
@@ -58,6 +58,10 @@ func (l *Listener) listenQUIC(busy func(bool)) (*quic.Transport, *acceptQueue, e
 		},
 	}
 	full, small := quicConfig(maxStreams, streamWindow, connectionWindow), quicConfig(fewStreams, smallWindow, smallWindow)
+	if window := uint64(l.limits().uploadWindow); window > 0 { // quic-go grows a window only while a handler reads quickly
+		full.MaxStreamReceiveWindow, full.MaxConnectionReceiveWindow = window, window
+	}
+
 	l.chooseCongestionControl(full, small)
 	conf := full.Clone()
 	conf.GetConfigForClient = func(info *quic.ClientInfo) (*quic.Config, error) {

@@ -37,7 +37,7 @@ func (l *Listener) shutDown(servers *sync.WaitGroup, all []server, cancel func()
 	}
 	servers.Go(func() { graceful.Wait(); done() })
 	handlers, handlersDone := context.WithTimeout(ctx, timeout)
-	l.Requests.wait(handlers)
+	l.awaitRequests(handlers)
 	handlersDone()
 	// Clients close their connections after GOAWAY, except idle ones.
 	time.AfterFunc(flushTime, done)
@@ -48,9 +48,14 @@ func (l *Listener) shutDown(servers *sync.WaitGroup, all []server, cancel func()
 	}
 	forced, forcedDone := context.WithTimeout(context.Background(), timeout)
 	defer forcedDone()
-	if !l.Requests.wait(forced) {
-		l.Log.Error("requests did not finish in time", zap.Int("requests", l.Requests.Count()))
+	if !l.awaitRequests(forced) {
+		l.Log.Error("requests did not finish in time", zap.Int("requests", l.Requests.Count()+l.studioRequests.Count()))
 	}
+}
+
+// awaitRequests waits for those of viewers and of the studio. It returns false if ctx ends first.
+func (l *Listener) awaitRequests(ctx context.Context) bool {
+	return l.Requests.wait(ctx) && l.studioRequests.wait(ctx)
 }
 
 // Requests counts the requests under way. Make it with NewRequests. Safe for concurrent use.

@@ -57,6 +57,8 @@ type Config struct {
 	// Proxies may name the viewer in X-Forwarded-For. With ProxyProtocol, they must send a PROXY header.
 	Proxies       []netip.Prefix
 	ProxyProtocol bool
+	// Studio is an origin that shares the port; nil for none.
+	Studio *listener.Studio
 	// NoHTTP3 leaves the UDP port closed, and omits Alt-Svc.
 	NoHTTP3 bool
 	// Reno gives HTTP/3 quic-go's own congestion controller instead of BBR.
@@ -123,9 +125,9 @@ func New(cfg Config, parts Parts) (*Server, error) {
 	}
 	s.listener, err = listener.New(listener.Config{Open: &s.connections, Addr: cfg.Addr, TLS: cfg.TLS, PerClient: cfg.PerClient, ResetKey: cfg.ResetKey, NoGSO: cfg.NoGSO, FixedProcessors: cfg.FixedProcessors,
 		Proxies: cfg.Proxies, ProxyProtocol: cfg.ProxyProtocol, NoHTTP3: cfg.NoHTTP3, Reno: cfg.Reno,
-		PublicURL: cfg.PublicURL,
-		OwnHost:   func(host string) bool { return domain.In(host, cfg.Domains, cfg.MoreDomains) },
-		Requests:  s.requests, Reconnects: &s.reconnects, Stopping: s.stop, Metrics: s.Metrics.listener, Log: s.Log, StopTimeout: cfg.stopTimeout})
+		PublicURL: cfg.PublicURL, Studio: cfg.Studio,
+		OwnHost:  func(host string) bool { return domain.In(host, cfg.Domains, cfg.MoreDomains) },
+		Requests: s.requests, Reconnects: &s.reconnects, Stopping: s.stop, Metrics: s.Metrics.listener, Log: s.Log, StopTimeout: cfg.stopTimeout})
 	if err != nil {
 		return nil, fault.Wrap(op, err)
 	}

@@ -215,6 +215,8 @@ type Edge struct {
 	TrustedProxies Proxies `yaml:"trusted_proxies,omitempty" env:"TRUSTED_PROXIES"`
 	ProxyProtocol  bool    `yaml:"proxy_protocol,omitempty" env:"PROXY_PROTOCOL"`
 	HTTP3          bool    `yaml:"http3" env:"HTTP3"` // false opens no UDP port
+	// RedirectAddr is where plain HTTP is redirected to HTTPS; empty for nowhere.
+	RedirectAddr string `yaml:"redirect_addr,omitempty" env:"REDIRECT_ADDR"`
 	// CongestionControl of HTTP/3 is bbr or reno; empty for bbr. A build without BBR uses reno in any case.
 	CongestionControl string `yaml:"congestion_control,omitempty" env:"CONGESTION_CONTROL"`
 

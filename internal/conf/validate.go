@@ -229,6 +229,10 @@ func (v *validator) origin(o Origin) {
 
 func (v *validator) edge(e Edge) {
 	v.addr(e.Addr, "edge.addr")
+	if e.RedirectAddr != "" {
+		v.addr(e.RedirectAddr, "edge.redirect_addr")
+	}
+
 	v.proxies(e.TrustedProxies, "edge.trusted_proxies")
 	v.require(!e.ProxyProtocol || len(e.TrustedProxies) > 0, "edge.trusted_proxies", "missing, want the addresses of the balancers that send the header of edge.proxy_protocol")
 	v.url(e.PublicURL, "edge.public_url", "https")

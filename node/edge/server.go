@@ -105,10 +105,17 @@ func (r *role) serveViewers(parts server.Parts, sessions func() int) error {
 	s, err := server.New(server.Config{Look: look, SegmentURL: c.SegmentURL, Addr: c.Addr, TLS: tls, Node: r.Conf.Node.Name, PublicURL: c.PublicURL,
 		Domains: c.Domains, MoreDomains: r.MoreDomains(), Zone: r.Conf.Cluster.Zone, Origins: c.AllowedOrigins, Demo: demo, ResetKey: resetKey, PerClient: c.PerClient, PerSession: c.PerSession,
 		Proxies: c.TrustedProxies.Networks(), ProxyProtocol: c.ProxyProtocol, NoHTTP3: !c.HTTP3, Reno: c.CongestionControl == "reno",
-		PerWallet: c.MaxPerWallet, NoGSO: conf.GSODisabled(), FixedProcessors: conf.ProcessorsSet()}, parts)
+		PerWallet: c.MaxPerWallet, NoGSO: conf.GSODisabled(), FixedProcessors: conf.ProcessorsSet(), Studio: (*listener.Studio)(r.Studio)}, parts)
 	if err != nil {
 		return err
 	}
+
+	if c.RedirectAddr != "" {
+		if err := r.parts.ServePlainHTTP("edge.redirect_addr", c.RedirectAddr, redirectToHTTPS(&r.Conf)); err != nil {
+			return err
+		}
+	}
+
 	r.parts.AddService("trial plays", func(ctx context.Context) error { return plays.run(ctx, s.Addr()) })
 	r.parts.AddService("storefront", func(ctx context.Context) error {
 		return r.front.Run(ctx, storefront.Pages{Brand: look.Brand, Logo: look.Logo, Show: s.ShowStorefront})

@@ -49,10 +49,17 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 	if err != nil {
 		return err
 	}
-	ln, err := r.migration.shared.listeners.listenPublic(creatorsSocket, c.Addr)
-	if err != nil {
-		return fault.As("origin.addr", fault.Unavailable, err)
+
+	var ln net.Listener
+	addr := c.Addr
+	if !r.Conf.SharesPort() {
+		ln, err = r.migration.shared.listeners.listenPublic(creatorsSocket, c.Addr)
+		if err != nil {
+			return fault.As("origin.addr", fault.Unavailable, err)
+		}
+		addr = ln.Addr().String()
 	}
+
 	if err := r.migration.shared.listeners.listenForEncoders(&r.parts, c, tls, r.shows.Receive); err != nil {
 		return err
 	}
@@ -136,8 +143,12 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 	if err != nil {
 		return err
 	}
+
+	if r.Conf.SharesPort() {
+		r.Studio = &node.Studio{Host: c.Host(), TLS: tls, Handler: r.creators.PublicHandler(), Stopping: r.creators.EndStreams}
+	}
 	r.parts.AddService("index of videos", r.loadIndex)
-	r.Log.Info("origin listening", zap.String("addr", ln.Addr().String()), zap.String("url", c.PublicURL))
+	r.Log.Info("origin listening", zap.String("addr", addr), zap.String("url", c.PublicURL))
 	return nil
 }
 

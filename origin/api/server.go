@@ -49,11 +49,11 @@ const (
 
 // Config configures the API. Listener, TLS, Token and ReadGate are required.
 type Config struct {
-	Listener net.Listener // closed by Run
+	Listener net.Listener // closed by Run; nil if an edge serves PublicHandler
 	TLS      *tls.Config  // cloned
 	Token    string       // the bearer token
 	Origins  []string     // pages that may call the API (CORS), for example https://studio.example
-	// Proxies may name the client in X-Forwarded-For, on Listener only.
+	// Proxies may name the client in X-Forwarded-For, in PublicHandler only.
 	Proxies forwarded.Proxies
 	// ReadGate checks a gate as a creator wrote it and returns it as it is stored. Its errors have
 	// JSON pointers into the creator's JSON.
@@ -170,8 +170,8 @@ type Server struct {
 func New(cfg Config, parts Parts) (*Server, error) {
 	const op = "origin/api.New"
 	switch {
-	case cfg.Listener == nil || cfg.TLS == nil || cfg.ReadGate == nil:
-		return nil, fault.New(op, fault.Invalid, "Listener, TLS or ReadGate is missing")
+	case cfg.TLS == nil || cfg.ReadGate == nil:
+		return nil, fault.New(op, fault.Invalid, "TLS or ReadGate is missing")
 	case len(cfg.Token) < minToken:
 		return nil, fault.New(op, fault.Invalid, "the admin token has %d characters, minimum %d", len(cfg.Token), minToken)
 	case !parts.complete():
@@ -218,11 +218,24 @@ func New(cfg Config, parts Parts) (*Server, error) {
 // Handler serves the API on another listener. Run must run too.
 func (s *Server) Handler() http.Handler { return s.handler }
 
-// Run serves until ctx ends, then gives open requests a few seconds to finish.
-func (s *Server) Run(ctx context.Context) error {
-	ln := fairshare.ListenBehind(s.cfg.Listener, fairshare.New(maxConnections, 0), s.cfg.Proxies.Trusts)
+// PublicHandler is Handler for a public listener, whose clients may be proxies.
+func (s *Server) PublicHandler() http.Handler {
 	h := s.cfg.Proxies.Handler(s.handler, s.handler, "origin.trusted_proxies", s.cfg.Log)
 	h = s.cfg.Proxies.RestoreHost(h, forwarded.HostOf(s.cfg.PublicURL), "origin.trusted_proxies", s.cfg.Log)
-	h = s.cfg.Proxies.WarnOfBalancer(h, s.cfg.PublicURL, "origin.trusted_proxies", s.cfg.Log)
-	return rest.Serve(ctx, rest.Behind{Listener: ln, Proxies: s.cfg.Proxies}, s.cfg.TLS, h, s.ended, s.cfg.Log)
+	return s.cfg.Proxies.WarnOfBalancer(h, s.cfg.PublicURL, "origin.trusted_proxies", s.cfg.Log)
+}
+
+// EndStreams ends the responses that never end by themselves, because the listener is stopping.
+func (s *Server) EndStreams() { s.ended() }
+
+// Run serves until ctx ends, then gives open requests a few seconds to finish. Without a Listener it only waits.
+func (s *Server) Run(ctx context.Context) error {
+	if s.cfg.Listener == nil {
+		<-ctx.Done()
+		s.ended()
+		return nil
+	}
+
+	ln := fairshare.ListenBehind(s.cfg.Listener, fairshare.New(maxConnections, 0), s.cfg.Proxies.Trusts)
+	return rest.Serve(ctx, rest.Behind{Listener: ln, Proxies: s.cfg.Proxies}, s.cfg.TLS, s.PublicHandler(), s.ended, s.cfg.Log)
 }

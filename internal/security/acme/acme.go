@@ -11,7 +11,6 @@ import (
 	"context"
 	"crypto/tls"
 	"crypto/x509"
-	"net"
 	"os"
 	"path/filepath"
 	"slices"
@@ -56,7 +55,7 @@ type Config struct {
 	Names     []string // of the certificate
 	Challenge Challenge
 	TLSAddr   string  // of the listener that answers TLSALPN with ChallengeCertificate
-	HTTPAddr  string  // where to listen, for HTTP
+	HTTPAddr  string  // of the listener that answers HTTP with ServeHTTP
 	Records   Records // for DNS
 
 	// InUse waits until the listeners use a certificate that was just written to File.
@@ -72,7 +71,6 @@ type Renewer struct {
 	Config
 	issuer  *certmagic.ACMEIssuer
 	metrics *Metrics
-	http    net.Listener // nil without the HTTP challenge
 	replace chan chan<- error
 	retired atomic.Bool // by Retire
 
@@ -106,9 +104,7 @@ func New(cfg Config, m *Metrics) (*Renewer, error) {
 	case TLSALPN:
 		template.ListenHost, template.AltTLSALPNPort, err = split(cfg.TLSAddr)
 	case HTTP:
-		if template.ListenHost, template.AltHTTPPort, err = split(cfg.HTTPAddr); err == nil {
-			k.http, err = net.Listen("tcp", cfg.HTTPAddr)
-		}
+		template.ListenHost, template.AltHTTPPort, err = split(cfg.HTTPAddr)
 	}
 	if err != nil {
 		return nil, fault.As(op, fault.Invalid, err)

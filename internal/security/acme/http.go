@@ -19,24 +19,29 @@ import (
 const (
 	// tokenPath is where the authority asks for the answer to a challenge (RFC 8555, 8.3).
 	tokenPath = "/.well-known/acme-challenge/"
-	// Limits of the port for the HTTP challenge. An authority asks a few times, from several places.
-	httpConnections = 256
+	// Limits of the port. Each connection carries one small request.
+	httpConnections = 1024
 	httpTimeout     = 5 * time.Second
 	httpHeaderBytes = 8 << 10
 )
 
-// serveHTTP answers the HTTP challenge until ctx ends. certmagic would open the port by itself while
-// the authority checks, but without limits.
-func (k *Renewer) serveHTTP(ctx context.Context, ln net.Listener) error {
-	s := &http.Server{Handler: http.HandlerFunc(answerHTTP), ReadTimeout: httpTimeout, WriteTimeout: httpTimeout, IdleTimeout: httpTimeout, MaxHeaderBytes: httpHeaderBytes,
+// ServeHTTP answers the HTTP challenge until ctx ends, and passes all other requests to others. certmagic would open the
+// port by itself while the authority checks, but without limits.
+func ServeHTTP(ctx context.Context, ln net.Listener, others http.Handler) error {
+	mux := http.NewServeMux()
+	mux.HandleFunc(tokenPath, answerHTTP)
+	mux.Handle("/", others)
+
+	s := &http.Server{Handler: mux, ReadTimeout: httpTimeout, WriteTimeout: httpTimeout, IdleTimeout: httpTimeout, MaxHeaderBytes: httpHeaderBytes,
 		ErrorLog: zap.NewStdLog(zap.NewNop())}
+	s.SetKeepAlivesEnabled(false) // a redirected browser has no second request
 	stop := context.AfterFunc(ctx, func() { _ = s.Close() })
 	defer stop()
 	err := s.Serve(fairshare.Listen(ln, fairshare.New(httpConnections, 0)))
 	if errors.Is(err, http.ErrServerClosed) {
 		return nil
 	}
-	return fault.As("internal/security/acme.serveHTTP", fault.Unavailable, err)
+	return fault.As("internal/security/acme.ServeHTTP", fault.Unavailable, err)
 }
 
 // answerHTTP answers the authority. All other requests get 404.

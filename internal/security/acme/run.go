@@ -3,7 +3,6 @@ package acme
 import (
 	"context"
 	"crypto/x509"
-	"sync"
 	"time"
 
 	"github.com/cenkalti/backoff/v5"
@@ -35,15 +34,6 @@ type schedule struct {
 func (k *Renewer) Run(ctx context.Context) error {
 	s := &schedule{pauses: &backoff.ExponentialBackOff{InitialInterval: firstRetry, Multiplier: retryFactor, MaxInterval: lastRetry, RandomizationFactor: 0.2}}
 	s.pauses.Reset()
-	var server sync.WaitGroup
-	defer server.Wait()
-	if k.http != nil {
-		server.Go(func() {
-			if err := k.serveHTTP(ctx, k.http); err != nil {
-				k.Log.Error("port for the http challenge closed", zap.Error(err))
-			}
-		})
-	}
 	var asked chan<- error // by Replace, which waits for the outcome
 	for {
 		err := k.step(ctx, s)

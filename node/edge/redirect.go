@@ -1,0 +1,30 @@
+package edge
+
+import (
+	"net/http"
+	"net/url"
+	"strings"
+
+	"github.com/streamgate/streamgate/internal/conf"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/net/domain"
+)
+
+// redirectToHTTPS serves edge.redirect_addr. It leads only to the cluster's own names, whatever host a request has.
+func redirectToHTTPS(c *conf.Config) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		asked := url.URL{Host: strings.ToLower(r.Host)}
+		name := asked.Hostname()
+
+		to := url.URL{Scheme: "https", Host: conf.DomainOf(c.Edge.PublicURL), Path: r.URL.Path, RawPath: r.URL.RawPath, RawQuery: r.URL.RawQuery}
+		switch {
+		case name == c.Edge.Host():
+		case c.Has(model.OriginRole) && name == c.Origin.Host():
+			to.Host = conf.DomainOf(c.Origin.PublicURL)
+		case domain.In(name, c.Edge.Domains, nil):
+			to.Host = name
+		}
+
+		http.Redirect(w, r, to.String(), http.StatusPermanentRedirect)
+	})
+}
