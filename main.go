@@ -21,6 +21,7 @@ import (
 	"github.com/streamgate/streamgate/node/replay"
 	"github.com/streamgate/streamgate/node/restore"
 	"github.com/streamgate/streamgate/node/setup"
+	"github.com/streamgate/streamgate/node/setup/site"
 	"github.com/streamgate/streamgate/node/watcher"
 	"github.com/streamgate/streamgate/node/worker"
 	"github.com/streamgate/streamgate/origin/media/sandbox"
@@ -50,6 +51,7 @@ func main() {
 		}
 		d.Doctor, d.Delegation = doctor.Check, doctor.Delegation
 		d.Init, d.Join, d.StartService = setup.Init, setup.Join, setup.StartService
+		d.Setup = site.Setup
 		d.Replayer = replay.Open
 		d.Contracts = contract.Verbs{}
 		d.Storage = restore.Verbs{}

@@ -10,13 +10,13 @@ import (
 	"math/rand/v2"
 	"net"
 	"net/http"
-	"net/netip"
 	"net/url"
 	"strings"
 	"time"
 
 	"golang.org/x/net/dns/dnsmessage"
 
+	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/textfile"
 	"github.com/streamgate/streamgate/node/trialplay"
@@ -43,7 +43,7 @@ func (n *node) roleChecks(player *trialplay.Player) func(context.Context) []mode
 	return func(ctx context.Context) (out []model.TrialRequest) {
 		if origin {
 			out = append(out, timed(ctx, "api", "h2", "the origin's API", func(ctx context.Context) error {
-				return askAPI(ctx, ownAddress(c.Origin.Addr), c.Origin.PublicURL, strings.TrimSpace(string(token)))
+				return askAPI(ctx, conf.OwnAddress(c.Origin.Addr), c.Origin.PublicURL, strings.TrimSpace(string(token)))
 			}))
 		}
 		if watcher {
@@ -51,7 +51,7 @@ func (n *node) roleChecks(player *trialplay.Player) func(context.Context) []mode
 		}
 		if dns {
 			out = append(out, timed(ctx, "dns", "", "the DNS server", func(ctx context.Context) error {
-				return askZone(ctx, ownAddress(c.DNS.Addr), c.Cluster.Zone, c.DNS.RateLimit)
+				return askZone(ctx, conf.OwnAddress(c.DNS.Addr), c.Cluster.Zone, c.DNS.RateLimit)
 			}))
 		}
 		return out
@@ -73,15 +73,6 @@ func timed(ctx context.Context, step, protocol, what string, request func(contex
 		q.Problem = fmt.Sprintf("%s: %v", what, err)
 	}
 	return q
-}
-
-// ownAddress returns the address at which this machine reaches a listener.
-func ownAddress(listen string) string {
-	host, port, _ := net.SplitHostPort(listen) // validated
-	if ip, err := netip.ParseAddr(host); host == "" || err == nil && ip.IsUnspecified() {
-		return net.JoinHostPort("127.0.0.1", port) // Go listens on both families there
-	}
-	return listen
 }
 
 // askAPI checks that an origin knows its admin token, and refuses a caller without one.

@@ -11,7 +11,7 @@ description: |
   Token-gated video that stops when the token moves
   A node of a StreamGate cluster: an origin that packages videos, an edge that
   serves them to viewers over HTTP/3, a watcher of the chain, a DNS server, or
-  all of them. Start with "streamgate cluster init" or "streamgate join".
+  all of them. Start with "streamgate setup DOMAIN".
 license: Apache-2.0
 
 contents:

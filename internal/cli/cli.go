@@ -37,6 +37,8 @@ type Deps struct {
 	Serve func(ctx context.Context, c conf.Config) error
 	// UndoLocally returns the node of a data folder to its committed release.
 	UndoLocally func(ctx context.Context, dataDir string) (LocalUndo, error)
+	// Setup makes a whole site on this machine.
+	Setup func(ctx context.Context, o SetupOptions) error
 	// Init makes the first node of a new cluster.
 	Init func(ctx context.Context, o InitOptions) (NewNode, error)
 	// Join makes a node of a cluster that has invited this machine.
@@ -114,7 +116,7 @@ when they sell it.
 
 Flags override STREAMGATE_* variables, which override the configuration file.
 Results go to stdout, logs to stderr. Exit codes: 0 done, 1 failed, 2 wrong usage.`,
-		Example:       "  streamgate demo\n  streamgate cluster init --region eu-west\n  streamgate serve --config edge.yaml --roles edge\n  streamgate video upload film.mp4 --title 'My film'",
+		Example:       "  streamgate demo\n  streamgate setup films.example.org\n  streamgate serve --config edge.yaml --roles edge\n  streamgate video upload film.mp4 --title 'My film'",
 		Version:       d.Build.String(),
 		SilenceUsage:  true,
 		SilenceErrors: true,
@@ -123,6 +125,8 @@ Results go to stdout, logs to stderr. Exit codes: 0 done, 1 failed, 2 wrong usag
 	root.PersistentPreRun = func(cmd *cobra.Command, _ []string) { prepare(d, cmd) }
 	root.CompletionOptions.HiddenDefaultCmd = true
 	root.AddCommand(serveCmd(d), ifBuilt(d.Demo != nil, demoCmd(d)), ifBuilt(d.DevChain != nil, devChainCmd(d)), doctorCmd(d), versionCmd(d), joinCmd(d), replacePodsCmd(d))
+	root.AddCommand(ifBuilt(d.Setup != nil, setupCmd(d)))
+
 	api := &kit.API{Environ: d.Environ, Out: d.Out, Err: d.Err, Keyboard: d.Keyboard, System: conf.SystemFile}
 	api.Register(root)
 	root.AddCommand(studioCmd(d, api), memberCmd(d, api), keyCmd(d, api), grantCmd(d, api), videoCmd(d, api), captionsCmd(d, api), seriesCmd(d, api), gateCmd(d, api), sessionCmd(d, api), chainCmd(d, api),
@@ -135,4 +139,15 @@ Results go to stdout, logs to stderr. Exit codes: 0 done, 1 failed, 2 wrong usag
 	}
 	useTypedDurations(root)
 	return root
+}
+
+// ifBuilt returns cmd. In a build that leaves out what the command needs, the command says
+// so instead of running.
+func ifBuilt(built bool, cmd *cobra.Command) *cobra.Command {
+	if !built {
+		cmd.RunE = func(cmd *cobra.Command, _ []string) error {
+			return fmt.Errorf("this build of streamgate has only the edge role, without '%s': use the full build", cmd.CommandPath())
+		}
+	}
+	return cmd
 }

@@ -21,6 +21,9 @@ machine as its first node, an origin. With --chains, gates can name tokens of th
 without it, videos are public or for lists of wallets. With --domain, the node is also a DNS
 server for that domain, which sends viewers to the nearest edge.
 
+Viewers need an edge, which joins from another machine. For a whole site on one server, use
+'streamgate setup' instead.
+
 STREAMGATE_* variables set other settings, which are kept in the configuration. The command
 does not change a cluster that exists. With --data and --serve, it starts the node that it made
 before, with the chains in --chains, so a container can run the same command each time. Flags
@@ -86,7 +89,7 @@ Delegate the domain at your registrar, with the address of this machine:
 %s
 %s
 Then, on this machine:
-%s  streamgate cluster invite --roles edge --region %s    # prints the command for another machine
+%s  streamgate cluster invite --roles edge --region %s    # nobody can watch without an edge; prints the command for its machine
   echo '{"public": true}' > gate.json                 # who may watch: everybody
   streamgate video upload film.mp4 --title 'My film' --gate gate.json --wait
   streamgate video publish VIDEO                      # the id that the upload printed

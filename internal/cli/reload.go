@@ -32,7 +32,7 @@ func prepare(d Deps, cmd *cobra.Command) {
 	}
 }
 
-// configFileOf returns the file of the node that cmd runs: `serve`, `cluster init --serve` or `join --serve`.
+// configFileOf returns the file of the node that cmd runs: `serve`, or a command with --serve.
 func configFileOf(cmd *cobra.Command) string {
 	if cmd.Name() == "serve" {
 		return flagText(cmd, "config")
@@ -47,7 +47,7 @@ func configFileOf(cmd *cobra.Command) string {
 func reread(d Deps, cmd *cobra.Command) (conf.Config, error) {
 	roles, _ := cmd.Flags().GetStringSlice("roles") // none if the command has no such flag
 	c, err := loadConfig(d, configFileOf(cmd), roles)
-	if chains := flagText(cmd, "chains"); err == nil && chains != "" {
+	if chains := flagText(cmd, "chains"); err == nil && chains != "" && cmd.Name() != "setup" { // a site keeps those of its file
 		err = replaceChains(&c, chains)
 	}
 	return c, err

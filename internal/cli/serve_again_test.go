@@ -13,6 +13,7 @@ func TestServingAgainMakesNoSecondNode(t *testing.T) {
 		"serve":                              "serve",
 		"join CODE --data here --serve":      "join CODE --data here --serve",
 		"cluster init --data=here --serve":   "cluster init --data=here --serve",
+		"setup a.test --data here --serve":   "serve --config here/streamgate.yaml",
 		"join CODE --serve":                  "serve --config " + conf.SystemFile,
 		"cluster init --serve --region eu":   "serve --config " + conf.SystemFile,
 	} {

@@ -10,6 +10,10 @@ import (
 	"github.com/streamgate/streamgate/internal/model/evm"
 )
 
+// PayingKeyFile is the key that `streamgate setup` makes beside the node's certificate. No setting names it until the
+// site has a chain.
+const PayingKeyFile = "paying.key"
+
 // Limits returns the daily limits in wei, by chain.
 func (c Claims) Limits() (map[model.ChainID]*big.Int, error) {
 	out := map[model.ChainID]*big.Int{}

@@ -47,6 +47,15 @@ func (c *Config) RedirectAnswersChallenge() bool {
 	return c.Has(model.EdgeRole) && samePort(c.Edge.RedirectAddr, c.ACME.HTTPAddr)
 }
 
+// OwnAddress returns the address at which this machine reaches one of the node's listeners.
+func OwnAddress(listen string) string {
+	host, port, _ := net.SplitHostPort(listen) // validated
+	if isUnspecified(host) {
+		return net.JoinHostPort("127.0.0.1", port) // Go listens on both families there, and minimal systems cannot resolve localhost
+	}
+	return listen
+}
+
 // Host returns the host of PublicURL, in lower case and without a port.
 func (o Origin) Host() string { return hostOf(o.PublicURL) }
 

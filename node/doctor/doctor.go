@@ -43,6 +43,9 @@ func Check(ctx context.Context, c conf.Config) []cli.Finding {
 		out = append(out, checkPublicCertificate("edge certificate", c, c.Edge.TLS), checkPort("edge port", c.Edge.Addr, c.Edge.HTTP3))
 		out = append(out, checkProxies("edge", c.Edge.TrustedProxies, c.Edge.PublicURL)...)
 		out = append(out, checkEdgeAddresses(c)...)
+		if c.Edge.RedirectAddr != "" {
+			out = append(out, checkPort("redirect port", c.Edge.RedirectAddr, false))
+		}
 		if c.Edge.HTTP3 {
 			out = append(out, checkUDP()...)
 			out = append(out, checkHTTP3Congestion(listener.CongestionControl(), c.Edge.CongestionControl))
@@ -56,6 +59,7 @@ func Check(ctx context.Context, c conf.Config) []cli.Finding {
 	}
 	if c.ACME.Directory != "" && (c.Has(model.OriginRole) || c.Has(model.EdgeRole)) {
 		out = append(out, checkAuthority(ctx, c), checkProof(ctx, c, net.DefaultResolver.LookupNS))
+		out = append(out, warnOfWrongNames(ctx, c)...)
 	}
 	if c.Has(model.WatcherRole) {
 		out = append(out, checkChains(ctx, c.Chains)...)

@@ -26,21 +26,12 @@ func Init(_ context.Context, o cli.InitOptions) (cli.NewNode, error) {
 	if err != nil {
 		return cli.NewNode{}, err
 	}
-	if err := f.checkNew(); err != nil {
+	if err := f.checkFirst(); err != nil {
 		return cli.NewNode{}, err
 	}
+
 	c, err := firstConfig(f, o)
 	if err != nil {
-		return cli.NewNode{}, err
-	}
-	if err := f.makeFolders(); err != nil {
-		return cli.NewNode{}, err
-	}
-	secrets, err := firstSecrets(&c)
-	if err != nil {
-		return cli.NewNode{}, err
-	}
-	if err := f.writeSecrets(secrets); err != nil {
 		return cli.NewNode{}, err
 	}
 	stored := c
@@ -50,7 +41,16 @@ func Init(_ context.Context, o cli.InitOptions) (cli.NewNode, error) {
 			return cli.NewNode{}, err
 		}
 	}
-	if err := f.writeConfig(stored); err != nil {
+
+	settings, err := conf.WriteChanged(stored)
+	if err != nil {
+		return cli.NewNode{}, err
+	}
+	secrets, err := firstSecrets(&c)
+	if err != nil {
+		return cli.NewNode{}, err
+	}
+	if err := f.createFirst(settings, secrets); err != nil {
 		return cli.NewNode{}, err
 	}
 	return f.describe(c)
@@ -173,7 +173,11 @@ func firstSecrets(c *conf.Config) ([]secretFile, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	hosts := []string{host}
+	if c.Has(model.EdgeRole) && c.Edge.Host() != host {
+		hosts = append(hosts, c.Edge.Host())
+	}
 	for _, h := range append([]string{c.Cluster.AdvertiseHost, "localhost", "127.0.0.1", "::1"}, c.Node.PublicAddresses...) {
 		if !slices.Contains(hosts, h) {
 			hosts = append(hosts, h)

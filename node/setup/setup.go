@@ -1,5 +1,5 @@
 // Package setup writes a new node's configuration, keys and certificates: for the first node with
-// `streamgate cluster init`, and for an invited machine with `streamgate join`.
+// `streamgate cluster init` or `streamgate setup`, and for an invited machine with `streamgate join`.
 package setup
 
 import (
@@ -92,7 +92,15 @@ func (f Files) writeConfig(c conf.Config) error {
 	if err != nil {
 		return err
 	}
-	return conf.WriteSecret(f.Config, append([]byte("# All settings: docs/configuration.md. To check a change: streamgate doctor --config "+f.Config+"\n"), b...))
+	return conf.WriteSecret(f.Config, f.withHeading(b))
+}
+
+func (f Files) withHeading(settings []byte) []byte {
+	doctor := "streamgate doctor"
+	if !f.System {
+		doctor += " --config " + f.Config
+	}
+	return append([]byte("# All settings: docs/configuration.md. To check a change: "+doctor+"\n"), settings...)
 }
 
 // random returns random bytes; hexKey and base64Key are lines for files.

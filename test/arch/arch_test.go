@@ -64,8 +64,9 @@ var importRules = map[string][]string{
 	"node/setup":    {"cluster/admission", "internal"},
 	"node/contract": {"chain", "internal"},
 
-	"node/providers": {"chain/chains", "chain/rpc", "internal", "node"},
-	"node/trialplay": {"actors/kit", "chain/login/sig", "cluster/ask", "internal", "proto"},
+	"node/setup/site": {"chain/operator", "internal", "node/doctor", "node/setup"},
+	"node/providers":  {"chain/chains", "chain/rpc", "internal", "node"},
+	"node/trialplay":  {"actors/kit", "chain/login/sig", "cluster/ask", "internal", "proto"},
 }
 
 // allowed returns the rule for a folder.

@@ -5,7 +5,6 @@ package kit
 import (
 	"fmt"
 	"io"
-	"net"
 	"slices"
 	"strings"
 
@@ -80,10 +79,8 @@ func (a *API) client() (*client.Client, error) {
 		cfg.Base = defaultServer
 		if c, ok := a.onThisMachine(); ok && cfg.Token == "" && tokenFile == "" && a.CA == "" {
 			cfg.SystemCAs = true // a public authority may have issued the origin's certificate
-			cfg.Base, cfg.CAFile, cfg.Connect, tokenFile = c.Origin.PublicURL, c.Cluster.TLS.CA, c.Origin.Addr, c.Origin.AdminTokenFile
-			if host, port, err := net.SplitHostPort(c.Origin.Addr); err == nil && (host == "" || host == "::" || host == "0.0.0.0") {
-				cfg.Connect = net.JoinHostPort("127.0.0.1", port) // minimal systems cannot resolve localhost
-			}
+			cfg.Base, cfg.Connect = c.Origin.PublicURL, conf.OwnAddress(c.Origin.Addr)
+			cfg.CAFile, tokenFile = c.Cluster.TLS.CA, c.Origin.AdminTokenFile
 		}
 	}
 	if tokenFile != "" && a.token == "" {

@@ -70,6 +70,13 @@ func NodeFiles(c conf.Config) ([]File, error) {
 	for _, path := range former {
 		named = append(named, File{Name: SecretFiles + filepath.Base(path), path: path})
 	}
+
+	unusedKey := filepath.Join(filepath.Dir(c.Cluster.TLS.Cert), conf.PayingKeyFile)
+	if _, err := os.Stat(unusedKey); err == nil && c.Origin.Claims.KeyFile == "" {
+		named = append(named, File{Name: SecretFiles + conf.PayingKeyFile, path: unusedKey})
+		known[unusedKey] = true
+	}
+
 	yaml, err := conf.WriteChanged(c)
 	if err != nil {
 		return nil, err

@@ -1,0 +1,81 @@
+//go:build !edge
+
+package doctor
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"net"
+	"os"
+	"strings"
+	"syscall"
+
+	"github.com/streamgate/streamgate/internal/cli"
+	"github.com/streamgate/streamgate/internal/conf"
+)
+
+// NewSiteNeeds checks what a site needs besides ports and names, before any of its files exist.
+func NewSiteNeeds(ctx context.Context, c conf.Config) []cli.Finding {
+	machine := []cli.Finding{checkDataFolder(c.Node), checkFFmpeg(ctx), checkFFprobe(), checkSandbox(ctx)}
+	if _, err := os.Stat(c.Node.DataDir); err != nil && !machine[0].OK {
+		machine[0].Fix = "run the command as root, or choose a folder with enough space with --data"
+	}
+	return append(machine, checkChains(ctx, c.Chains)...)
+}
+
+// CertificateNeeds checks that the authority answers, and that the site's names lead to this machine.
+func CertificateNeeds(ctx context.Context, c conf.Config) []cli.Finding {
+	return append(checkNames(ctx, c), checkAuthority(ctx, c))
+}
+
+// FreePorts checks that a stopped node can open all its ports.
+func FreePorts(c conf.Config) (found []cli.Finding) {
+	for _, l := range c.Listeners() {
+		_, port, _ := net.SplitHostPort(l.Addr) // validated
+		what := "port " + port
+
+		err := tryPort(l)
+		switch {
+		case err == nil:
+			found = append(found, good(what, "free"))
+		case errors.Is(err, fs.ErrPermission):
+			found = append(found, bad(what, "run the command as root, or choose high ports with --ports", "%v", err))
+		case errors.Is(err, syscall.EADDRINUSE):
+			fix := fmt.Sprintf("stop and disable the program that `ss -lptun sport :%s` shows, or %s", port, otherPort(l))
+			found = append(found, bad(what, fix, "%v", err))
+		default:
+			found = append(found, bad(what, "correct "+l.Setting, "%v", err))
+		}
+	}
+	return found
+}
+
+func otherPort(l conf.Listener) string {
+	if strings.HasSuffix(l.Addr, ":443") {
+		return "put the site behind it (docs/proxies.md)"
+	}
+	if l.Setting == "edge.addr" || l.Setting == "cluster.peer_addr" { // other settings repeat these
+		return "move all ports with --ports"
+	}
+	variable := conf.EnvPrefix + strings.ToUpper(strings.ReplaceAll(l.Setting, ".", "_"))
+	return fmt.Sprintf("change the port in %s=%s", variable, l.Addr)
+}
+
+func tryPort(l conf.Listener) error {
+	tcp, err := net.Listen("tcp", l.Addr)
+	if err != nil {
+		return err
+	}
+	defer tcp.Close()
+	if !l.UDP {
+		return nil
+	}
+
+	udp, err := net.ListenPacket("udp", l.Addr)
+	if err != nil {
+		return err
+	}
+	return udp.Close()
+}
