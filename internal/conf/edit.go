@@ -6,6 +6,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 
@@ -83,10 +84,40 @@ func set(in *yaml.Node, path []string, value string) error {
 	if in.Kind != yaml.MappingNode {
 		return fault.New("internal/conf.set", fault.Invalid, "line %d: want a mapping of settings", in.Line)
 	}
+
+	// A file can repeat sections and settings. Going backwards keeps the places valid after a removal.
+	places := placesOf(in, path)
+	for _, at := range slices.Backward(places) {
+		if err := setAt(in, at, path, value); err != nil {
+			return err
+		}
+	}
+	if len(places) > 0 {
+		return nil
+	}
+
 	at := 0
 	for at < len(in.Content) && in.Content[at].Value != path[0] {
 		at += 2
 	}
+	return setAt(in, at, path, value)
+}
+
+// placesOf returns the indexes of the keys of a mapping that lead to a setting.
+func placesOf(in *yaml.Node, path []string) (places []int) {
+	for at := 0; at+1 < len(in.Content); at += 2 {
+		if in.Content[at].Value != path[0] {
+			continue
+		}
+		if len(path) == 1 || len(placesOf(in.Content[at+1], path[1:])) > 0 {
+			places = append(places, at)
+		}
+	}
+	return places
+}
+
+// setAt is set for the key with an index. It adds the key if that is the end of the mapping.
+func setAt(in *yaml.Node, at int, path []string, value string) error {
 	if at == len(in.Content) {
 		if value == "" {
 			return nil

@@ -1,6 +1,7 @@
 package conf
 
 import (
+	"cmp"
 	"fmt"
 	"reflect"
 	"regexp"
@@ -24,7 +25,7 @@ func Parse(b []byte, c *Config) error {
 	const op = "internal/conf.Parse"
 	var doc yaml.Node
 	if err := yaml.Unmarshal(b, &doc); err != nil {
-		return fault.New(op, fault.Invalid, "%s%s", yamlMessage(err), syntaxHint(string(b)))
+		return fault.New(op, fault.Invalid, "%s%s", yamlMessage(err), cmp.Or(syntaxHint(string(b)), indentHint(b)))
 	}
 	if len(doc.Content) == 0 {
 		return nil
@@ -40,7 +41,7 @@ func Parse(b []byte, c *Config) error {
 	return nil
 }
 
-// walker prepares a document for decoding: it reports unknown settings, and converts sizes and durations.
+// walker prepares a document for decoding: it reports unknown settings, converts sizes and durations, and merges repeated sections.
 type walker struct {
 	faults []string
 	seen   map[visit]bool // aliases can repeat a node, or form a cycle
@@ -79,6 +80,7 @@ func (w *walker) group(n *yaml.Node, parent string) {
 			n.Content[i+1] = &yaml.Node{Kind: value.Kind, Value: value.Value, Line: value.Line} // without its quotes
 		}
 	}
+	w.merge(n, parent)
 }
 
 func (w *walker) list(n *yaml.Node, parent string) {

@@ -92,3 +92,13 @@ func findType(t reflect.Type, name string) reflect.Type {
 	}
 	return nil
 }
+
+var indentedByTwo = regexp.MustCompile(`(?m)^  [\w-]`)
+
+// indentHint is syntaxHint for lines of the manual in a section that `cluster init` or `join` wrote.
+func indentHint(file []byte) string {
+	if indentOf(file) != 4 || !indentedByTwo.Match(file) {
+		return ""
+	}
+	return " (the file indents by 4 spaces, but some lines by 2: align them, or move them to the end of the file and repeat their section's name)"
+}
