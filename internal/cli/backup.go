@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strings"
 	"time"
 
@@ -93,7 +94,7 @@ func backupCmd(d Deps, api *kit.API) *cobra.Command {
 
 Backups go to a folder or to a bucket that speaks S3. They are encrypted with a key of yours.
 Without this key nothing can be restored, so keep a copy of it elsewhere.`,
-		Example: "  streamgate backup key /etc/streamgate/backup.key\n  streamgate backup create\n  streamgate backup verify --read-all"}
+		Example: "  streamgate backup key /var/lib/streamgate/secrets/backup.key\n  streamgate backup create\n  streamgate backup verify --read-all"}
 	cmd.PersistentFlags().BoolVar(&api.JSON, "json", false, "print JSON")
 	cmd.AddCommand(backupKeyCmd(d, api), backupCreateCmd(d, api), backupListCmd(d, api), backupVerifyCmd(d, api), backupRestoreCmd(d, api))
 	return cmd
@@ -115,12 +116,12 @@ func (p *locationFlags) register(cmd *cobra.Command) {
 }
 
 // location combines the configuration, variables and flags.
-func (p *locationFlags) location(d Deps) (conf.Backup, error) {
+func (p *locationFlags) location(ctx context.Context, d Deps) (conf.Backup, error) {
 	c := conf.Default()
-	if file := systemConfig(p.config); file != "" {
-		loaded, err := conf.Load(file, d.Environ, nil)
+	if file := p.file(d.Environ); file != "" {
+		loaded, err := kit.NodeConfig(ctx, file, d.Environ)
 		if err != nil {
-			return conf.Backup{}, kit.Usage(err)
+			return conf.Backup{}, err
 		}
 		c = loaded
 	} else if err := conf.ApplyVariables(d.Environ, &c); err != nil {
@@ -141,15 +142,13 @@ func (p *locationFlags) location(d Deps) (conf.Backup, error) {
 	return out, nil
 }
 
-// systemConfig returns a file, or that of the service of this machine if it exists.
-func systemConfig(file string) string {
-	if file != "" {
-		return file
+// file returns the configuration to read, if any. A user who names the backups needs no access to the service's.
+func (p *locationFlags) file(environ []string) string {
+	isNamed := p.URL != "" || slices.Contains(conf.SettingVariables(environ), conf.EnvPrefix+"BACKUP_URL")
+	if _, err := os.Stat(conf.SystemFile); err != nil && isNamed {
+		return p.config
 	}
-	if _, err := os.Stat(conf.SystemFile); err == nil {
-		return conf.SystemFile
-	}
-	return ""
+	return kit.ConfigFile(p.config, conf.SystemFile)
 }
 
 func backupCreateCmd(d Deps, api *kit.API) *cobra.Command {
@@ -161,19 +160,19 @@ The origin can be running or stopped. Backups are incremental. After an interrup
 backup resumes. If the origin is running, the backup continues even when this command exits.`,
 		Example: "  streamgate backup create\n  streamgate backup create --config ./origin/streamgate.yaml --json",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			path := systemConfig(file)
+			path := kit.ConfigFile(file, conf.SystemFile)
 			if path == "" {
 				return kit.Usagef("pass the origin's configuration with --config: %s does not exist", conf.SystemFile)
 			}
-			c, err := loadConfig(d, path, nil)
+			c, err := kit.NodeConfig(cmd.Context(), path, d.Environ)
 			if err != nil {
-				return kit.Usage(err)
+				return err
 			}
 			if c.Backup.URL == "" {
 				return kit.Usagef(`%s does not say where backups go. Add for example
 backup:
-  url: s3://BUCKET/PREFIX?endpoint=https://HOST   # or a folder on another disk
-  key_file: /etc/streamgate/backup.key            # 'streamgate backup key FILE' makes it
+  url: s3://BUCKET/PREFIX?endpoint=https://HOST     # or a folder on another disk
+  key_file: /var/lib/streamgate/secrets/backup.key  # 'streamgate backup key FILE' makes it
 and restart the node`, path)
 			}
 			m := newMeter(d.Err)
@@ -226,7 +225,7 @@ func backupListCmd(d Deps, api *kit.API) *cobra.Command {
 	cmd := &cobra.Command{Use: "list", Short: "List backups, the oldest first", Args: cobra.NoArgs,
 		Example: "  streamgate backup list\n  streamgate backup list --from /mnt/backups --key-file backup.key",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			from, err := p.location(d)
+			from, err := p.location(cmd.Context(), d)
 			if err != nil {
 				return err
 			}

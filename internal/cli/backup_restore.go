@@ -18,7 +18,7 @@ func backupKeyCmd(d Deps, api *kit.API) *cobra.Command {
 		Long: `Generate a random key for backups in a new file. Set it as backup.key_file in the configuration of
 each origin. Without this file nothing can be restored: keep a copy away from the machine and
 from the backups.`,
-		Example: "  streamgate backup key /etc/streamgate/backup.key",
+		Example: "  streamgate backup key /var/lib/streamgate/secrets/backup.key",
 		RunE: func(_ *cobra.Command, args []string) error {
 			key := make([]byte, 32)
 			_, _ = rand.Read(key) // never fails
@@ -55,7 +55,7 @@ The next backup sends missing objects again. For damaged ones use --remove-damag
 			if len(args) > 0 {
 				o.Backup = args[0]
 			}
-			from, err := p.location(d)
+			from, err := p.location(cmd.Context(), d)
 			if err != nil {
 				return err
 			}
@@ -86,9 +86,14 @@ The next backup sends missing objects again. For damaged ones use --remove-damag
 	return cmd
 }
 
-func (r Restored) text() string {
-	text := fmt.Sprintf("%s is restored as of %s: %d videos.\nStart it with: streamgate serve --config %s\n"+
-		"Members, keys, invitations, webhooks, videos and gates are as they were then: repeat later removals and changes (docs/runbooks/restore.md).\n", r.Backup.Node, r.Backup.Ended, r.Backup.Videos, r.Config)
+func (r Restored) text(isService bool) string {
+	start := "streamgate serve --config " + r.Config
+	if isService {
+		start = "systemctl enable --now streamgate"
+	}
+
+	text := fmt.Sprintf("%s is restored as of %s: %d videos.\nStart it with: %s\n"+
+		"Members, keys, invitations, webhooks, videos and gates are as they were then: repeat later removals and changes (docs/runbooks/restore.md).\n", r.Backup.Node, r.Backup.Ended, r.Backup.Videos, start)
 	if r.Hold != nil {
 		text += "Deletion is on hold, because the bucket may have newer content. It lasts until you run 'streamgate storage release' (docs/runbooks/older-database.md).\n"
 	}
@@ -113,7 +118,7 @@ PostgreSQL database and the bucket to restore into: docs/runbooks/restore.md has
 			if len(args) > 0 {
 				o.Backup = args[0]
 			}
-			from, err := p.location(d)
+			from, err := p.location(cmd.Context(), d)
 			if err != nil {
 				return err
 			}
@@ -127,7 +132,7 @@ PostgreSQL database and the bucket to restore into: docs/runbooks/restore.md has
 				err = kit.PrintJSON(d.Out, r)
 			} else {
 				printProblems(d.Out, r.Problems, 0)
-				_, err = fmt.Fprint(d.Out, r.text())
+				_, err = fmt.Fprint(d.Out, r.text(kit.UnitOf(cmd.Context(), r.Config) != nil))
 			}
 			if err == nil && len(r.Problems) > 0 {
 				err = errIncomplete

@@ -31,7 +31,7 @@ goes back at once, and then undoes the rollout on the others.`,
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		switch {
 		case *local:
-			return undoLocally(cmd.Context(), d, systemConfig(*file), api.JSON)
+			return undoLocally(cmd.Context(), d, kit.ConfigFile(*file, conf.SystemFile), api.JSON)
 		case *file != "":
 			return kit.Usagef("--config goes with --local")
 		}
@@ -41,11 +41,11 @@ goes back at once, and then undoes the rollout on the others.`,
 }
 
 func undoLocally(ctx context.Context, d Deps, file string, asJSON bool) error {
-	c, err := loadConfig(d, file, nil)
+	c, err := kit.NodeConfig(ctx, file, d.Environ)
 	if err != nil && file == "" {
 		return kit.Usagef("pass the node's configuration with --config: %s does not exist", conf.SystemFile)
 	} else if err != nil {
-		return kit.Usage(err)
+		return err
 	}
 	u, err := d.UndoLocally(ctx, c.Node.DataDir)
 	switch {

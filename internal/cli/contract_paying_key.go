@@ -38,10 +38,10 @@ type RoleChange struct {
 
 func contractKeyCmd(d Deps, f *txFlags, api *kit.API, grant bool) *cobra.Command {
 	cmd := &cobra.Command{Use: "add-key KEY", Short: "Grant a paying key all roles in all collections of an origin",
-		Example: "  streamgate contract add-key new.key --key-file claims.key --rpc https://base.example"}
+		Example: "  streamgate contract add-key new.key --key-file paying.key --rpc https://base.example"}
 	if !grant {
 		cmd = &cobra.Command{Use: "remove-key KEY", Short: "Revoke all roles of a paying key in all collections of an origin",
-			Example: "  streamgate contract remove-key 0x7099… --key-file claims.key --rpc https://base.example"}
+			Example: "  streamgate contract remove-key 0x7099… --key-file paying.key --rpc https://base.example"}
 	}
 	cmd.Long = cmd.Short + `.
 

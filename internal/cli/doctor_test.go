@@ -6,7 +6,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/conf"
+	"github.com/streamgate/streamgate/internal/process/service"
 )
 
 func TestDoctorSkipsChecksIfTheConfigurationCannotBeRead(t *testing.T) {
@@ -43,5 +45,28 @@ func TestDoctorShowsTheFixOfAWarning(t *testing.T) {
 	printFindings(&out, []Finding{{Check: "content lifecycle", OK: true, Warning: true, Says: "no rule", Fix: "add one"}})
 	if got := strings.Join(strings.Fields(out.String()), " "); got != "warn content lifecycle no rule → add one" {
 		t.Errorf("printed %q", got)
+	}
+}
+
+func TestDoctorUsesTheServicesFileUnlessTheRolesComeFromElsewhere(t *testing.T) {
+	system := saved(t, "streamgate.yaml", "")
+	if kit.ConfigFile("", system) != system || kit.ConfigFile("mine", system) != "mine" || kit.ConfigFile("", system+".missing") != "" {
+		t.Error("want the flag, then the service's file, then none")
+	}
+
+	roles := []string{"STREAMGATE_ROLES=edge"}
+	if !configuredWithoutFile(roles, nil, nil) || !configuredWithoutFile(nil, []string{"edge"}, nil) {
+		t.Error("a container gets the service's file")
+	}
+	if configuredWithoutFile(roles, nil, service.Unit{}) || configuredWithoutFile([]string{"STREAMGATE_LOG_LEVEL=debug"}, nil, nil) {
+		t.Error("a variable of the shell hides the service's file")
+	}
+}
+
+func TestDoctorTakesTheUnitsVariablesAndNamesThoseOfTheShell(t *testing.T) {
+	const level = "STREAMGATE_LOG_LEVEL=debug"
+	environ, warnings := variablesOf(service.Unit{"Environment": {level}}, []string{level, "STREAMGATE_ROLES=edge", "STREAMGATE_TOKEN=x"})
+	if strings.Join(environ, " ") != level || len(warnings) != 1 || !strings.HasSuffix(warnings[0].Says, ": STREAMGATE_ROLES") {
+		t.Errorf("got %q, %+v", environ, warnings)
 	}
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/conf"
+	"github.com/streamgate/streamgate/internal/process/service"
 )
 
 // Migrations move the origin of this machine to a database and a bucket that other origins can share.
@@ -62,13 +63,13 @@ Ctrl-C stops the move, and running the command again resumes it. The old data st
 			"    --content 's3://videos/streamgate?endpoint=https://s3.example.org' --credentials-file /etc/streamgate/s3\n" +
 			"  streamgate migrate --database-file /etc/streamgate/database --content /mnt/videos",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			path := systemConfig(file)
+			path := kit.ConfigFile(file, conf.SystemFile)
 			if path == "" {
 				return kit.Usagef("pass the origin's configuration with --config: %s does not exist", conf.SystemFile)
 			}
-			c, err := loadConfig(d, path, nil)
+			c, err := kit.NodeConfig(cmd.Context(), path, d.Environ)
 			if err != nil {
-				return kit.Usage(err)
+				return err
 			}
 			if err := to.complete(c); err != nil {
 				return err
@@ -79,6 +80,7 @@ Ctrl-C stops the move, and running the command again resumes it. The old data st
 			if err != nil {
 				return err
 			}
+			to.warnOfPermissions(cmd.Context(), d, path, c)
 			return r.print(d, api.JSON)
 		}}
 	f := cmd.Flags()
@@ -121,6 +123,17 @@ func (t *MigrationTarget) complete(c conf.Config) error {
 		*p = abs
 	}
 	return nil
+}
+
+// warnOfPermissions names what root could use for the move, but the node cannot.
+func (t *MigrationTarget) warnOfPermissions(ctx context.Context, d Deps, file string, c conf.Config) {
+	c.Origin.DatabaseFile = t.DatabaseFile
+	c.Origin.Content = conf.Content{URL: t.ContentURL, CredentialsFile: t.CredentialsFile, CAFile: t.CAFile}
+
+	problems, _ := service.Find(ctx, c.Node.DataDir, conf.IsSystemFile(file)).Check(c.Paths()) // not every user can check
+	for _, p := range problems {
+		fmt.Fprintf(d.Err, "Warning: %s: %s\n", p.Says, p.Fix)
+	}
 }
 
 // migration shows the progress of a move.

@@ -103,7 +103,7 @@ func (n *NewNode) howToStart() string {
 		var b strings.Builder
 		fmt.Fprintln(&b, "The service streamgate is started, but this machine has problems:")
 		printFindings(&b, n.Problems)
-		fmt.Fprintf(&b, "Solve them, then run 'systemctl restart streamgate'. To check again: streamgate doctor --config %s", n.Config)
+		fmt.Fprint(&b, "Solve them, then run 'systemctl restart streamgate'. To check again: streamgate doctor")
 		return b.String()
 	}
 	if n.Started {

@@ -1,13 +1,19 @@
 package cli
 
 import (
+	"context"
+	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 
 	"github.com/spf13/cobra"
 
 	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/process/chown"
+	"github.com/streamgate/streamgate/internal/process/service"
 )
 
 func serveCmd(d Deps) *cobra.Command {
@@ -27,18 +33,45 @@ func serveCmd(d Deps) *cobra.Command {
 				err = c.Validate()
 			}
 			if err != nil && file == "" {
+				if kit.UnitOf(cmd.Context(), kit.ConfigFile("", conf.SystemFile)) != nil {
+					err = fmt.Errorf("%w\nto run this machine's node: systemctl start streamgate", err)
+				}
 				err = fmt.Errorf("no --config FILE was given, and these settings are missing or wrong:\n%w", err)
 			}
 			if err != nil {
 				return kit.Usage(err)
 			}
-			return d.Serve(cmd.Context(), c)
+			return serveAndHandBack(cmd.Context(), d, c)
 		},
 	}
 	cmd.Flags().StringVar(&file, "config", "", "configuration `FILE` (YAML)")
 	cmd.Flags().StringSliceVar(&roles, "roles", nil, "roles of this node: any of "+model.RoleNames())
 	cmd.Flags().BoolVar(&gateway, "gateway", false, "let anybody fetch encrypted content by its CID (gateway.enabled)")
 	return cmd
+}
+
+// serveAndHandBack runs a node. If root runs another user's node, that user gets the new files afterwards.
+func serveAndHandBack(ctx context.Context, d Deps, c conf.Config) error {
+	data := c.Node.DataDir
+	owner := service.Owner(data)
+	if os.Geteuid() != 0 || owner.UID == 0 {
+		return d.Serve(ctx, c)
+	}
+
+	instead := "Start it as that user instead."
+	if owner.Name == service.Name && service.Installed(ctx) != nil {
+		instead = "Use 'systemctl start streamgate' instead."
+	}
+	fmt.Fprintf(d.Err, "Warning: the node runs as root, but %s belongs to the user %s. %s\n"+
+		"That user gets the new files when the node stops. After a crash, run 'streamgate doctor'.\n", data, owner.Name, instead)
+
+	folders := []string{c.Origin.Content.URL, c.Backup.URL}
+	if secrets := service.SecretsBeside(data); filepath.Dir(c.Cluster.TLS.Cert) == secrets {
+		folders = append(folders, secrets)
+	}
+	handBack := chown.Later(data, folders...)
+	err := d.Serve(ctx, c)
+	return errors.Join(err, handBack())
 }
 
 func loadConfig(d Deps, file string, roles []string) (conf.Config, error) {

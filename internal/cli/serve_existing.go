@@ -29,7 +29,7 @@ func serveExisting(ctx context.Context, d Deps, o NodeOptions, chains string) (s
 	if err != nil {
 		return true, kit.Usage(err)
 	}
-	return true, d.Serve(ctx, c)
+	return true, serveAndHandBack(ctx, d, c)
 }
 
 func replaceChains(c *conf.Config, file string) error {

@@ -177,7 +177,7 @@ must be stopped. docs/runbooks/older-database.md has the steps.`,
 		cmd.Args = cobra.NoArgs
 		cmd.Flags().StringVar(&file, "config", "", "configuration `FILE` of the origin (default: "+conf.SystemFile+")")
 		cmd.RunE = func(cmd *cobra.Command, _ []string) error {
-			c, err := originConfig(d, file)
+			c, err := originConfig(cmd.Context(), d, file)
 			if err != nil {
 				return err
 			}
@@ -241,14 +241,14 @@ must be stopped. docs/runbooks/older-database.md has the steps.`,
 }
 
 // originConfig loads the configuration of an origin from a file, by default that of this machine's service.
-func originConfig(d Deps, file string) (conf.Config, error) {
-	path := systemConfig(file)
+func originConfig(ctx context.Context, d Deps, file string) (conf.Config, error) {
+	path := kit.ConfigFile(file, conf.SystemFile)
 	if path == "" {
 		return conf.Config{}, kit.Usagef("pass the origin's configuration with --config: %s does not exist", conf.SystemFile)
 	}
-	c, err := loadConfig(d, path, nil)
+	c, err := kit.NodeConfig(ctx, path, d.Environ)
 	if err != nil {
-		return c, kit.Usage(err)
+		return c, err
 	}
 	if !c.Has(model.OriginRole) {
 		return c, kit.Usagef("%s is not the configuration of an origin: run the command on an origin's machine", path)

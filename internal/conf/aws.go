@@ -16,3 +16,15 @@ func AWSVariables() map[string]string {
 	}
 	return all
 }
+
+// UseAWSVariables replaces the AWS_ variables of this process with those in environ.
+func UseAWSVariables(environ []string) {
+	for name := range AWSVariables() {
+		_ = os.Unsetenv(name) // never fails on Linux
+	}
+	for _, pair := range environ {
+		if name, value, _ := strings.Cut(pair, "="); strings.HasPrefix(name, "AWS_") {
+			_ = os.Setenv(name, value) // fails only for a value that no process can have
+		}
+	}
+}

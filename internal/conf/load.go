@@ -18,6 +18,13 @@ const maxConfigBytes = 1 << 20
 // SystemFile is the configuration of the node that runs as a service of this machine.
 const SystemFile = "/etc/streamgate/streamgate.yaml"
 
+// IsSystemFile reports whether a path leads to SystemFile.
+func IsSystemFile(path string) bool {
+	named, _ := os.Stat(path) // nil is the same as no file
+	system, _ := os.Stat(SystemFile)
+	return path == SystemFile || os.SameFile(named, system)
+}
+
 // Load starts with the defaults, applies the file (none if path is empty), the variables in
 // environ and roles (nil to keep those so far), and validates the result. If the file or a
 // variable cannot be read, it returns the zero Config; if a setting is invalid, it returns the

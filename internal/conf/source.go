@@ -7,6 +7,7 @@ import (
 
 // Source is where the configuration of a running node comes from. The zero Source never asks for a reload.
 type Source struct {
+	File     string                 // set by doctor, which checks that the node may read it
 	Read     func() (Config, error) // reads and validates the configuration again
 	Reload   <-chan os.Signal       // receives when the operator asks for that
 	Warnings []string               // about variables, for the node's log

@@ -70,6 +70,17 @@ func applyVariables(environ []string, c *Config) error {
 	return fault.As(op, fault.Invalid, err)
 }
 
+// SettingVariables returns the names of the variables in environ that set a setting.
+func SettingVariables(environ []string) (names []string) {
+	values := env.ToMap(environ)
+	for _, f := range fields() {
+		if values[f.variable] != "" {
+			names = append(names, f.variable)
+		}
+	}
+	return names
+}
+
 // UnknownVariables returns a warning for each STREAMGATE_* variable that has no effect. Warnings never have the
 // value, which may be a secret.
 func UnknownVariables(environ []string) (warnings []string) {

@@ -88,6 +88,11 @@ func checkUnused(ctx context.Context, at conf.Content, within time.Duration) []c
 // their own checks report.
 func checkCurrent(ctx context.Context, c conf.Config, url string, within time.Duration) []cli.Finding {
 	const what, runbook = "database state", " (docs/runbooks/older-database.md)"
+	if (location{Content: c.Origin.Content}).isMissingFolder() { // opening it would create it
+		return []cli.Finding{bad(what, "mount the folder, or name this database's own content in origin.content.url",
+			"the database is in use, but %s does not exist", c.Origin.Content.URL)}
+	}
+
 	ctx, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
 	engine, err := postgres.Open(ctx, postgres.Config{URL: url, Node: "doctor", Log: zap.NewNop()})

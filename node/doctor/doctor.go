@@ -69,7 +69,7 @@ func Check(ctx context.Context, c conf.Config) []cli.Finding {
 		ownPorts(out)
 		out = append(out, checkRegions(ctx, c)...)
 	}
-	return append(nameSettings(out), checkSettings(c)...)
+	return addPermissions(ctx, c, append(nameSettings(out), checkSettings(c)...))
 }
 
 // checkOutside checks a node that only connects to the origins.
@@ -81,7 +81,7 @@ func checkOutside(ctx context.Context, c conf.Config) []cli.Finding {
 	if isRunning(ctx, c) {
 		ownPorts(out)
 	}
-	return append(nameSettings(out), checkSettings(c)...)
+	return addPermissions(ctx, c, append(nameSettings(out), checkSettings(c)...))
 }
 
 func good(check, format string, args ...any) cli.Finding {

@@ -68,6 +68,10 @@ func checkOriginSettings(c conf.Config) []cli.Finding {
 	r.file("origin.claims.key_file", o.Claims.KeyFile, func(key []byte) error {
 		return errorOf(operator.KeyFromHex(strings.TrimSpace(string(key))))
 	})
+
+	if c.Backup.URL != "" {
+		r.file("backup.key_file", c.Backup.KeyFile, func([]byte) error { return nil })
+	}
 	if o.Mail.Server != "" {
 		r.add("origin.mail", errorOf(relay.New(o)))
 	}

@@ -57,6 +57,9 @@ func inspectReplica(ctx context.Context, c conf.Config, url string) (replica.Sta
 	}
 
 	at := c.Origin.Content
+	if (location{Content: at}).isMissingFolder() { // opening it would create it
+		return replica.Status{}, fmt.Errorf("%s does not exist", at.URL)
+	}
 	bucket, err := objects.Open(objects.Config{
 		URL: at.URL, CredentialsFile: at.CredentialsFile, CAFile: at.CAFile, Env: conf.AWSVariables(), Patience: time.Nanosecond,
 	})

@@ -7,6 +7,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/obs/health"
+	"github.com/streamgate/streamgate/internal/process/service"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
 )
 
@@ -18,15 +19,28 @@ func checkSecret(what, file string) cli.Finding {
 	}
 	info, err := os.Stat(file)
 	switch {
+	case errors.Is(err, os.ErrPermission): // it may exist, and must not be replaced
+		return bad(what, "run doctor with sudo", "%v", err)
 	case err != nil:
-		return bad(what, "create it, for example: openssl rand -hex 32 > "+file, "%v", err)
+		return bad(what, "create it, for example: "+makeSecret(what, file), "%v", err)
 	case info.Mode().Perm()&0o077 != 0:
-		return bad(what, "chmod 600 "+file, "other users can read %s (%v)", file, info.Mode().Perm())
+		return bad(what, makePrivate(file), "other users can read %s (%v)", file, info.Mode().Perm())
 	case info.Size() < minSecretBytes:
-		return bad(what, "replace it: openssl rand -hex 32 > "+file, "%s is %d bytes, minimum %d", file, info.Size(), minSecretBytes)
+		return bad(what, "replace it: "+makeSecret(what, file), "%s is %d bytes, minimum %d", file, info.Size(), minSecretBytes)
 	}
 	return good(what, "%s", file)
 }
+
+// makeSecret returns the command that writes a new secret.
+func makeSecret(what, file string) string {
+	encoding := "-hex"
+	if what == "gossip key" {
+		encoding = "-base64"
+	}
+	return "openssl rand " + encoding + " 32 > " + service.Quote(file) + " && " + makePrivate(file)
+}
+
+func makePrivate(file string) string { return "chmod 600 " + service.Quote(file) }
 
 func checkCertificate(what, cert, key, ca string) cli.Finding {
 	certs, err := tlsutil.Load(tlsutil.Files{Cert: cert, Key: key, CA: ca})

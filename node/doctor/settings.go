@@ -91,7 +91,7 @@ var settingOf = map[string]string{
 	"RTMP port": "origin.rtmp_addr", "RTMPS port": "origin.rtmps_addr",
 	"admin port": "admin.addr", "origin port": "origin.addr", "edge port": "edge.addr", "edge certificate": "edge.tls",
 	"places of viewers": "dns.geoip_files", "zone key": "dns.key_file",
-	"content folder": "origin.content.url", "backup folder": "backup.url",
+	"data folder": "node.data_dir", "content folder": "origin.content.url", "backup folder": "backup.url",
 }
 
 // nameSettings adds its setting to each fault.

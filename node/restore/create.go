@@ -18,6 +18,7 @@ import (
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/process/chown"
 	"github.com/streamgate/streamgate/internal/textfile"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/ingest/upload"
@@ -119,7 +120,9 @@ func (v Verbs) stopped(ctx context.Context, c conf.Config, watch func(cli.Backup
 	if err := migrate.Settings(&c); err != nil {
 		return b, err
 	}
-	defer func() { err = errors.Join(err, giveBack(c.Node.DataDir, c.Origin.Content.URL, c.Backup.URL)) }()
+
+	handBack := chown.Later(c.Node.DataDir, c.Origin.Content.URL, c.Backup.URL)
+	defer func() { err = errors.Join(err, handBack()) }()
 	if c.Origin.DatabaseFile == "" {
 		if _, err := os.Stat(filepath.Join(c.Node.DataDir, "blobs")); err != nil {
 			return b, fmt.Errorf("%s contains no origin data: %w", c.Node.DataDir, err)

@@ -18,6 +18,7 @@ import (
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/process/chown"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/internal/storage/objects"
 	"github.com/streamgate/streamgate/origin/ingest/upload"
@@ -89,7 +90,8 @@ type node struct {
 	theirs map[string]bool // settings of files that variables name
 	kept   []string        // files that existed
 
-	newBucket bool // it had no content before
+	newFolders []string // for data and content
+	newBucket  bool     // it had no content before
 }
 
 // created lists what an unfinished restore leaves behind.
@@ -160,6 +162,8 @@ func (n *node) readConfig() (err error) {
 			return err
 		}
 	}
+
+	n.newFolders = chown.Missing(n.conf.Node.DataDir, n.conf.Origin.Content.URL)
 	if err := empty(n.conf.Node.DataDir); err != nil {
 		return err
 	}
@@ -319,6 +323,10 @@ func (n *node) handOver() error {
 		if err != nil {
 			return err
 		}
+	}
+
+	if err := chown.GiveBack(n.conf.Node.DataDir, n.newFolders...); err != nil {
+		return err
 	}
 	return giveBack(n.conf.Node.DataDir, n.conf.Origin.Content.URL)
 }

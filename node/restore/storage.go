@@ -16,6 +16,7 @@ import (
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/process/chown"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/internal/storage/kv/postgres"
 	"github.com/streamgate/streamgate/internal/textfile"
@@ -150,7 +151,8 @@ func withStorage(c conf.Config, fn func(*data) error) error {
 		return err
 	}
 	d := &data{conf: c, log: log.WithOptions(zap.IncreaseLevel(zap.DPanicLevel))} // the command prints the outcome
-	return errors.Join(fn(d), d.close(), giveBack(c.Node.DataDir, c.Origin.Content.URL))
+	handBack := chown.Later(c.Node.DataDir, c.Origin.Content.URL)
+	return errors.Join(fn(d), d.close(), handBack())
 }
 
 // openRows opens the database that lists the content, and the content if it is in the data folder.

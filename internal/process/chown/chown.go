@@ -33,6 +33,36 @@ func GiveBack(owned string, folders ...string) error {
 	return err
 }
 
+// Later is called before a command writes to a node's data folder and to other folders. The function that it returns gives
+// root's files in each folder to that folder's owner, and the folders that are new to the owner of the data.
+func Later(dataDir string, folders ...string) func() error {
+	created := Missing(folders...)
+	return func() error {
+		err := GiveBack(dataDir, append(created, dataDir)...)
+		for _, folder := range folders {
+			err = errors.Join(err, GiveBack(folder, folder))
+		}
+		return err
+	}
+}
+
+// Missing returns the topmost folders that creating some folders would make.
+func Missing(folders ...string) (tops []string) {
+	for _, folder := range folders {
+		top := ""
+		for path := local(folder); filepath.IsAbs(path); path = filepath.Dir(path) {
+			if _, err := os.Lstat(path); !errors.Is(err, fs.ErrNotExist) {
+				break
+			}
+			top = path
+		}
+		if top != "" {
+			tops = append(tops, top)
+		}
+	}
+	return tops
+}
+
 // local returns the path of a folder that is named like a bucket.
 func local(folder string) string { return strings.TrimPrefix(folder, "file://") }
 
