@@ -107,7 +107,7 @@ func (r *runbook) makeKey() account {
 }
 
 func (r *runbook) switchTo(next account) {
-	r.run("mv new.key claims.key")
+	r.run("mv new.key paying.key")
 	r.operator = next
 	r.restartWithLimit(r.limit)
 }
@@ -160,7 +160,7 @@ func TestPayingKeyIsChangedByTheRunbook(t *testing.T) {
 	if out := r.run("add-key new.key --key-file"); !strings.Contains(out, next.address.Hex()) {
 		t.Errorf("the new address is not in %q", out)
 	}
-	if _, err := r.shell(t.Context(), strings.Replace(r.command("remove-key old.key"), "old.key", "claims.key", 1)); err == nil {
+	if _, err := r.shell(t.Context(), strings.Replace(r.command("remove-key old.key"), "old.key", "paying.key", 1)); err == nil {
 		t.Error("a key removed itself")
 	}
 
@@ -208,7 +208,7 @@ func TestSecondAdminReplacesALostKey(t *testing.T) {
 
 	// The operator changes the key without the runbook.
 	next := r.makeKey()
-	r.must(os.WriteFile(r.cluster.Path("claims.key"), []byte(hex.EncodeToString(crypto.FromECDSA(next.key))), 0o600))
+	r.must(os.WriteFile(r.cluster.Path("paying.key"), []byte(hex.EncodeToString(crypto.FromECDSA(next.key))), 0o600))
 	r.operator = next
 	r.restartWithLimit(r.limit)
 	found := r.awaitDoctor(false)
@@ -232,7 +232,7 @@ func TestSecondAdminReplacesALostKey(t *testing.T) {
 
 func TestCollectionThatRefusesTheSecondAdminHoldsUpNothing(t *testing.T) {
 	r := newRunbook(t)
-	_, err := r.shell(t.Context(), fmt.Sprintf(`streamgate contract revoke-role %s admin %s --key-file claims.key --rpc "$RPC"`,
+	_, err := r.shell(t.Context(), fmt.Sprintf(`streamgate contract revoke-role %s admin %s --key-file paying.key --rpc "$RPC"`,
 		r.pass, r.old.address))
 	r.must(err)
 	admin := r.newAccount()

@@ -41,7 +41,7 @@ func TestRunbookRestoresTheProfileThatAThiefHasChanged(t *testing.T) {
 	owner, thief := r.newAccount().address, r.newAccount().address
 	r.streamgate(`passes set-profile "$PASS" --royalty 5 --owner ` + owner.Hex())
 	before := r.awaitRoyalty(model.Address(owner), 500)
-	r.streamgate(`contract set-profile "$PASS" --royalty 25 --link https://other.example --key-file claims.key --rpc "$RPC" --owner ` + thief.Hex())
+	r.streamgate(`contract set-profile "$PASS" --royalty 25 --link https://other.example --key-file paying.key --rpc "$RPC" --owner ` + thief.Hex())
 
 	next := r.makeKey()
 	r.run("add-key new.key --key-file")

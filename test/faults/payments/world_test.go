@@ -113,7 +113,7 @@ func startWorld(t testing.TB, s setup) *world {
 	t.Cleanup(w.requests.Wait)
 	w.origin.Config.Origin.PublicURL = byName(w.origin.Base)
 	claims := &w.origin.Config.Origin.Claims
-	claims.KeyFile = w.cluster.Path("claims.key")
+	claims.KeyFile = w.cluster.Path("paying.key")
 	w.must(os.WriteFile(claims.KeyFile, []byte(hex.EncodeToString(crypto.FromECDSA(w.operator.key))), 0o600))
 	w.api = w.cluster.Creator(t)
 	w.restartWithLimit(big.NewInt(params.Ether))
