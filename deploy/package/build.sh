@@ -2,6 +2,7 @@
 # Builds into dist/: .deb, .rpm, static tarballs, container images, lists of their contents and
 # checksums. ARCH is amd64 or arm64, empty for both. VERSION overrides `deploy/release.sh version`.
 # ONLY=deb,rpm,tar,edge,origin builds only some. Needs Debian or Ubuntu for the images.
+# PGO=off is for tests: it skips the optimization, and so shares its cache with `make build`.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 
@@ -26,7 +27,7 @@ step() { printf '%-8s %s\n' "$1" "$2"; }
 compile() { # ARCH FILE FLAG...
 	local arch=$1 file=$2
 	shift 2
-	GOARCH=$arch go build -trimpath -pgo deploy/package/edge.pgo -overlay "$work/pages/overlay.json" \
+	GOARCH=$arch go build -trimpath -pgo "${PGO:-deploy/package/edge.pgo}" -overlay "$work/pages/overlay.json" \
 		-ldflags "-s -w -X main.version=$VERSION" "$@" -o "$file" .
 }
 

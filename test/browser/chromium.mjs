@@ -32,10 +32,23 @@ export function protocolFlags(protocol, edges) {
   throw new Error(`no protocol ${protocol}`);
 }
 
-/** Launch options: trust the edges of a demo, or the hashes of other `keys`, and use a protocol. */
-export function launch({ ca, edges, keys = spkiHashes(ca, edges), protocol, rules = [], flags = [] }) {
+/** The flags that keep a browser on loopback, and make it accept the edges of a demo, or the hashes of other `keys`. */
+function demoFlags({ ca, edges, keys = spkiHashes(ca, edges), protocol, rules = [] }) {
+  return [
+    `--host-resolver-rules=${[...rules, 'MAP localhost 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1'].join(', ')}`,
+    `--ignore-certificate-errors-spki-list=${keys.join(',')}`,
+    ...protocolFlags(protocol, edges),
+  ];
+}
+
+/**
+ * Launch options for a demo. In a network namespace, pass a `home` folder instead: the browser then asks DNS, and
+ * verifies certificates with the CAs in that folder's NSS database.
+ */
+export function launch({ home, flags = [], ...demo }) {
   return {
     executablePath,
+    env: home && { ...process.env, HOME: home },
     headless: true,
     ignoreDefaultArgs: ['--disable-popup-blocking'],
     args: [
@@ -46,9 +59,7 @@ export function launch({ ca, edges, keys = spkiHashes(ca, edges), protocol, rule
       '--disable-component-update',
       '--disable-sync',
       '--no-first-run',
-      `--host-resolver-rules=${[...rules, 'MAP localhost 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1'].join(', ')}`,
-      `--ignore-certificate-errors-spki-list=${keys.join(',')}`,
-      ...protocolFlags(protocol, edges),
+      ...(home ? [] : demoFlags(demo)),
       ...flags,
     ],
   };
@@ -58,13 +69,13 @@ export function launch({ ca, edges, keys = spkiHashes(ca, edges), protocol, rule
  * Opens a new profile. With `sharesBrowser`, as in the demo of a test file, profiles share a browser unless they need
  * other flags. close() deletes the profile.
  */
-export async function openBrowser({ sharesBrowser, ca, edges, protocol = 'h3', context = {}, rules, flags }) {
+export async function openBrowser({ sharesBrowser, ca, home, edges, protocol = 'h3', context = {}, rules, flags }) {
   if (sharesBrowser && protocol === 'h3' && !rules && !flags) return openProfile({ ca, edges, protocol }, context);
   const profile = await mkdtemp(join(tmpdir(), 'streamgate-chromium-'));
   const browser = await chromium.launchPersistentContext(profile, {
     viewport,
     ...context,
-    ...launch({ ca, edges, protocol, rules, flags }),
+    ...launch({ ca, home, edges, protocol, rules, flags }),
   });
   return {
     context: browser,

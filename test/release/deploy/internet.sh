@@ -1,4 +1,4 @@
-# Sourced by follow.sh: the internet of the test, in its own network namespace. All addresses are
+# Sourced by follow.sh and ../setup/world.sh: the internet of a test, in its own network namespace. All addresses are
 # reserved for documentation (RFC 5737).
 # shellcheck shell=bash disable=SC2154
 
@@ -42,7 +42,7 @@ manage_domain() {
 	dnssec-signzone -S -z -K "$top" -d "$top" -o example.org -f "$zone.signed" "$zone" >"$top/signzone" 2>&1 || { cat "$top/signzone" "$zone"; fail "the records on the page are not accepted"; }
 }
 
-# start_resolver NAME ADDRESS starts unbound, which validates. It has the zone example.org in place of
+# start_resolver NAME ADDRESS [SETTINGS] starts unbound, which validates. It has the zone example.org in place of
 # its server.
 start_resolver() {
 	host "$1" "$2" "$2"
@@ -59,6 +59,7 @@ start_resolver() {
 		  do-ip6: no
 		  trust-anchor-file: "$(echo "$top"/Kexample.org.*.key)"
 		  local-data: "$authority. A $authority_ip"
+		  ${3:-}
 		remote-control:
 		  control-enable: no
 		auth-zone:
@@ -72,14 +73,20 @@ start_resolver() {
 	await 20 "$1" ip netns exec "$1" dig +time=1 +tries=1 "@$2" "$authority"
 }
 
+# self_sign FILE NAME makes a certificate for a name and those below it.
+self_sign() {
+	openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -subj "/CN=$2" -addext "subjectAltName=DNS:$2,DNS:*.$2" \
+		-keyout "$top/$1.key" -out "$top/$1.pem" 2>/dev/null
+}
+
 # start_authority starts Pebble. Afterwards, $roots has the CAs that browsers and machines trust.
 start_authority() {
 	host authority "$authority_ip" "${resolvers[0]}"
-	openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -subj "/CN=$authority" -addext "subjectAltName=DNS:$authority" \
-		-keyout "$top/authority.key" -out "$top/authority.pem" 2>/dev/null
+	self_sign authority "$authority"
 	cat >"$top/pebble.json" <<-JSON
 		{"pebble": {"listenAddress": "0.0.0.0:443", "managementListenAddress": "0.0.0.0:15000",
 		  "certificate": "$top/authority.pem", "privateKey": "$top/authority.key", "keyAlgorithm": "ecdsa",
+		  "httpPort": 80, "tlsPort": 443,
 		  "profiles": {"default": {"description": "90 days", "validityPeriod": 7776000}}}}
 	JSON
 	PEBBLE_VA_NOSLEEP=1 ip netns exec authority "$PEBBLE" -config "$top/pebble.json" -dnsserver "${resolvers[0]}:53" >"$top/pebble.log" 2>&1 &

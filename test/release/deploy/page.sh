@@ -1,4 +1,4 @@
-# Sourced by run.sh: takes the commands out of docs/deploy.md.
+# Takes the commands out of a guide: docs/deploy.md, unless the script that sources this changes $page.
 # shellcheck shell=bash disable=SC2154
 page=docs/deploy.md
 arch=$(go env GOHOSTARCH)

@@ -5,37 +5,11 @@
 # back, and "rollout" from one build of the last commit to another.
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
-[ "$(id -u)" -eq 0 ] || { echo "test-deploy: needs root to start systems with systemd" >&2; exit 1; }
 ways=${*:-hand rollout}
 for way in $ways; do
 	[[ $way = hand || $way = rollout ]] || { echo "test-deploy: no way to upgrade \"$way\": want hand or rollout" >&2; exit 2; }
 done
-missing=()
-for need in systemd-nspawn:systemd-container mmdebstrap:mmdebstrap ffmpeg:ffmpeg ip:iproute2 unbound:unbound dig:bind9-dnsutils dnssec-signzone:bind9-utils nft:nftables; do
-	command -v "${need%:*}" >/dev/null || missing+=("${need#*:}")
-done
-if [ ${#missing[@]} -gt 0 ]; then
-	echo "installing Debian packages: ${missing[*]}" >&2
-	apt-get update -qq
-	DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}" >/dev/null
-fi
-
-cache=$PWD/test/artifacts/deploy
-if [ ! -e "$cache/debian" ]; then
-	echo "making a Debian 12 in $cache/debian"
-	mkdir -p "$cache"
-	rm -rf "$cache/debian.tmp"
-	mmdebstrap --quiet --variant=minbase --include=systemd,systemd-sysv,systemd-resolved,dbus,ca-certificates,curl,ffmpeg,iproute2,bind9-dnsutils \
-		--dpkgopt=force-unsafe-io --dpkgopt='path-exclude=/usr/share/man/*' --dpkgopt='path-exclude=/usr/share/locale/*' \
-		bookworm "$cache/debian.tmp" http://deb.debian.org/debian
-	mv "$cache/debian.tmp" "$cache/debian"
-fi
-shared=$(mktemp -d)
-work=$shared
-# Everything else ends with the namespaces.
-trap 'rm -rf "$shared"; find /sys/fs/cgroup -depth -path "*/${shared##*/}-*" -type d -exec rmdir {} + 2>/dev/null || true' EXIT
-PEBBLE=$(test/interop/acme/pebble.sh)
-export PEBBLE shared cache
+. test/release/deploy/prepare.sh
 . test/release/packages/machine.sh
 . test/release/deploy/page.sh
 
@@ -60,9 +34,7 @@ for way in $ways; do
 	echo "== upgrade by $way"
 	first=$(find "$cache/dist" -name '*.deb' ! -name "*_${next_version}_*") # built by the page's own command
 	[ "$way" != hand ] || first=$(test/release/packages/previous.sh)
-	unshare --mount --net --pid --fork --kill-child --mount-proc bash -euc '
-		mkdir -p /run/netns /etc/netns && mount -t tmpfs tmpfs /run/netns && mount -t tmpfs tmpfs /etc/netns && exec "$0" "$@"' \
-		test/release/deploy/follow.sh "$way" "$first" "$cache/dist/streamgate_${next_version}_$arch.deb"
+	isolated test/release/deploy/follow.sh "$way" "$first" "$cache/dist/streamgate_${next_version}_$arch.deb"
 	echo "== upgrade by $way: ok, $((SECONDS - start)) s"
 done
 [ $# -gt 0 ] || all_blocks_used
