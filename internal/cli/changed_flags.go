@@ -84,8 +84,9 @@ func flagSettings(c conf.Config, o NodeOptions, zone string) []flagSetting {
 		out = append(out, flagSetting{"ports", "cluster.gossip_addr", c.Cluster.GossipAddr, want, "leave it out and change the addresses in that file"})
 	}
 	out = append(out, advertiseSettings(c, o)...)
+	isFirstOrigin := c.Cluster.Bootstrap && c.Has(model.OriginRole) // `cluster init` gives the URL to the origin
 	switch public := weburl.Base(o.PublicURL); {
-	case c.Has(model.EdgeRole):
+	case c.Has(model.EdgeRole) && !isFirstOrigin:
 		s := flagSetting{"public-url", "edge.public_url", c.Edge.PublicURL, public, ""}
 		if conf.DomainOf(s.stored) != conf.DomainOf(s.want) { // origins fix where viewers sign in when an edge joins
 			s.remedy = rejoin
