@@ -1,7 +1,10 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
+	"net"
+	"net/url"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -50,7 +53,7 @@ that have changed since then are applied or refused.`,
 				return err
 			}
 			warnOfIdleFlags(d, cmd, n.Conf, o.NodeOptions)
-			fmt.Fprint(d.Err, regionNote(n.Region, o.Location))
+			fmt.Fprint(d.Err, regionNote(n.Region, o.Location), portNote(n.Conf.Origin))
 			if err := n.sayInit(d, api.JSON, o); err != nil || !o.Serve {
 				return err
 			}
@@ -105,4 +108,18 @@ func (n *NewNode) trustNote(o InitOptions) string {
 	}
 	return "Browsers do not trust this cluster's own certificates. Set acme.directory in " + n.Config + " and restart the node\n" +
 		"before you invite others: they get the same setting. See docs/certificates.md.\n"
+}
+
+// portNote warns if the origin's URL has another port than its listener.
+func portNote(o conf.Origin) string {
+	_, listens, err := net.SplitHostPort(o.Addr)
+	if err != nil {
+		return ""
+	}
+
+	public, err := url.Parse(o.PublicURL)
+	if err != nil || cmp.Or(public.Port(), "443") == listens || len(o.TrustedProxies) > 0 {
+		return ""
+	}
+	return fmt.Sprintf("Note: the origin listens on port %s, so %s must be forwarded there.\n", listens, o.PublicURL)
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/net/weburl"
+	"github.com/streamgate/streamgate/internal/process/service"
 )
 
 // SetupOptions are the arguments of `setup`, and what it needs from the command line.
@@ -72,7 +73,13 @@ func setupCmd(d Deps) *cobra.Command {
 	var asJSON bool
 	o := SetupOptions{NodeOptions: NodeOptions{Name: "origin-1", Region: defaultRegion, Environ: d.Environ}, Progress: d.Err}
 	o.Checked = func(found []Finding) error { return showProblems(d.Err, found) }
-	o.Run = func(ctx context.Context, c conf.Config) error { return d.Serve(ctx, c) }
+	o.Run = func(ctx context.Context, c conf.Config) error {
+		node := d
+		if !o.Serve { // a run of seconds needs no warning about running as root
+			node.Err = io.Discard
+		}
+		return serveAndHandBack(ctx, node, c)
+	}
 	o.Done = func(s Site) error {
 		if asJSON {
 			return json.NewEncoder(d.Out).Encode(s)
@@ -151,12 +158,12 @@ func (s Site) paragraphs() []string {
 	if s.Config != conf.SystemFile { // else the commands find it
 		_, port, _ := net.SplitHostPort(c.Origin.Addr) // validated
 		out = append(out, fmt.Sprintf("For commands on this machine:\n  export STREAMGATE_SERVER=https://localhost:%s STREAMGATE_CA=%s STREAMGATE_TOKEN_FILE=%s",
-			port, s.CA, s.TokenFile))
+			port, service.Quote(s.CA), service.Quote(s.TokenFile)))
 	}
 
 	switch s.State {
 	case SiteStopped:
-		out = append(out, "The site is not running, because it has no service. Start it:\n  streamgate serve --config "+s.Config)
+		out = append(out, "The site is not running, because it has no service. Start it:\n  streamgate serve --config "+service.Quote(s.Config))
 	case SiteServing:
 		out = append(out, "The site runs until you press Ctrl-C.")
 	}

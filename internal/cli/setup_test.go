@@ -1,6 +1,10 @@
 package cli
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/streamgate/streamgate/internal/conf"
+)
 
 func TestSiteDomainIsReadAsPeopleTypeIt(t *testing.T) {
 	const refused = ""
@@ -23,6 +27,17 @@ func TestSiteDomainIsReadAsPeopleTypeIt(t *testing.T) {
 		got, err := siteDomain(typed, false)
 		if got != want || (err != nil) != (want == refused) {
 			t.Errorf("%q: got %q, %v; want %q", typed, got, err, want)
+		}
+	}
+}
+
+func TestInitSaysThatThePublicPortMustBeForwarded(t *testing.T) {
+	for public, want := range map[string]string{
+		"https://films.test":      "Note: the origin listens on port 7443, so https://films.test must be forwarded there.\n",
+		"https://films.test:7443": "",
+	} {
+		if got := portNote(conf.Origin{Addr: ":7443", PublicURL: public}); got != want {
+			t.Errorf("%s: got %q, want %q", public, got, want)
 		}
 	}
 }

@@ -37,6 +37,9 @@ func videoSummaryCmd(d Deps, api *kit.API, verb, short, method, path string) *co
 				if err := c.Call(cmd.Context(), method, path, nil, &v); err != nil {
 					return err
 				}
+				if verb == "publish" && v.WatchURL == "" {
+					fmt.Fprintln(d.Err, "Nobody can watch yet, because no edge is running. To add one: streamgate cluster invite --roles edge")
+				}
 				return printVideo(d.Out, v)
 			})
 		}}

@@ -72,7 +72,7 @@ func (f Files) errExists(path string) error {
 	if f.System && hasService() {
 		start = "systemctl start streamgate"
 	}
-	return fmt.Errorf("%s exists, so this machine has a node already: start it with '%s', or choose another folder with --data", path, start)
+	return fmt.Errorf("%s exists, so this machine has a node already: start it with '%s', or choose another folder with --data, and other --ports", path, start)
 }
 
 // makeFolders creates the folders, so that a missing permission is known before anything else is

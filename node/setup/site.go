@@ -15,8 +15,8 @@ import (
 )
 
 const (
-	// LetsEncrypt is the authority of a site, unless a variable names another.
-	LetsEncrypt = "https://acme-v02.api.letsencrypt.org/directory"
+	// letsEncrypt is the authority of a site, unless a variable names another.
+	letsEncrypt = "https://acme-v02.api.letsencrypt.org/directory"
 	// siteCache is small because a miss costs only a read from this machine's disk, and ffmpeg needs the memory.
 	siteCache = 128 << 20
 	// manualIndent is that of the manual's snippets.
@@ -70,7 +70,7 @@ func (f Files) SiteConfig(o cli.SetupOptions) (conf.Config, error) {
 		c.Origin.Claims.DailyLimits = append(c.Origin.Claims.DailyLimits, fmt.Sprintf("%d %s", chain.ID, dailyLimit(chain.ID)))
 	}
 
-	c.ACME.Directory = LetsEncrypt
+	c.ACME.Directory = letsEncrypt
 	if err := conf.ApplyVariables(o.Environ, &c); err != nil {
 		return c, err
 	}

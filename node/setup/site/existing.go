@@ -6,6 +6,7 @@ import (
 	"reflect"
 	"slices"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
@@ -17,7 +18,7 @@ func (a *attempt) loadExisting(ctx context.Context) (err error) {
 	if a.Serve {
 		environ = a.Environ
 	}
-	a.conf, err = conf.Load(a.files.Config, environ, nil)
+	a.conf, err = kit.NodeConfig(ctx, a.files.Config, environ)
 	if err != nil {
 		return err
 	}

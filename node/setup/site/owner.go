@@ -4,10 +4,12 @@ import (
 	"context"
 	"encoding/json"
 	"os"
+	"path/filepath"
 	"slices"
 
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/conf"
+	"github.com/streamgate/streamgate/internal/process/chown"
 )
 
 // invitationFile lets a repeated command print the same link, so that no spare ones stay valid. It is kept beside the admin
@@ -51,5 +53,8 @@ func inviteOwner(ctx context.Context, api *client.Client, file string) (string, 
 	if err != nil {
 		return "", err
 	}
-	return invitation.URL, conf.WriteSecret(file, stored)
+	if err := conf.WriteSecret(file, stored); err != nil {
+		return "", err
+	}
+	return invitation.URL, chown.GiveBack(filepath.Dir(file), file)
 }
