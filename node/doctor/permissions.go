@@ -2,6 +2,7 @@ package doctor
 
 import (
 	"context"
+	"fmt"
 	"os"
 	"slices"
 	"strings"
@@ -29,6 +30,9 @@ func addPermissions(ctx context.Context, c conf.Config, all []cli.Finding) []cli
 	}
 
 	for _, p := range problems {
+		if p.Fix == node.Chown(conf.SystemFile) { // the service must not be able to change it
+			p.Fix = fmt.Sprintf("chown root:%s %s && chmod 640 %[2]s", node.User.Group(), conf.SystemFile)
+		}
 		all = append(withoutPass(all, p), bad(what, p.Fix, "%s", p.Says))
 	}
 	return all

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -136,80 +135,6 @@ func (n Node) checkPermissions(path string, use Use) []Problem {
 	return nil
 }
 
-func (n Node) checkFolder(folder string, use Use) []Problem {
-	user := n.User.Name
-	if use == DataFolder || n.owns(folder) { // any other may have files that are not the node's
-		if file := n.foreignFile(folder); file != "" {
-			return problem("chown -R "+user+" "+Quote(folder), "the user %s cannot use %s, which belongs to %s", user, file, Owner(file).Name)
-		}
-	}
-	if denied(folder, fullAccess) {
-		return problem(n.howToGive(folder, fullAccess), "the user %s cannot write to %s", user, folder)
-	}
-	return nil
-}
-
-// maxEntries keeps the search of a large cache or a network disk short.
-const maxEntries = 20_000
-
-// foreignFile returns a file of another user that the node cannot use, empty if it finds none. It searches breadth first,
-// because each start of a node writes near the top.
-func (n Node) foreignFile(top string) string {
-	left := maxEntries
-	for folders := []string{top}; len(folders) > 0 && left > 0; folders = folders[1:] {
-		for _, entry := range firstEntries(folders[0], min(left, maxEntries/4)) {
-			left--
-			path, needs := filepath.Join(folders[0], entry.Name()), uint32(readWrite)
-			switch {
-			case entry.Name() == "lost+found", entry.Type() == os.ModeSymlink:
-				continue
-			case entry.IsDir():
-				needs = fullAccess
-				folders = append(folders, path)
-			case folders[0] == top: // operators put files there, such as a GeoIP database
-				needs = unix.R_OK
-			}
-			if denied(path, needs) && !n.owns(path) {
-				return path
-			}
-		}
-	}
-	return ""
-}
-
-func firstEntries(folder string, limit int) []os.DirEntry {
-	f, err := os.OpenFile(folder, os.O_RDONLY|unix.O_DIRECTORY, 0)
-	if err != nil {
-		return nil // a running node deletes folders
-	}
-	defer f.Close()
-	entries, _ := f.ReadDir(limit)
-	return entries
-}
-
-// howToGive returns the command that gives the user a kind of access to a path.
-func (n Node) howToGive(path string, needs uint32) string {
-	command := n.Chown(path)
-	if info, err := os.Stat(path); err == nil && uint32(info.Mode().Perm()>>6)&needs != needs {
-		command += fmt.Sprintf(" && chmod %o %s", uint32(info.Mode().Perm())|needs<<6, Quote(path))
-	}
-	return command
-}
-
-// howToEnter never advises giving away a folder such as /root.
-func (n Node) howToEnter(folder string) string {
-	if within(folder, StateDir, n.DataDir, SecretsBeside(n.DataDir)) {
-		return n.howToGive(folder, fullAccess)
-	}
-	return fmt.Sprintf("use another folder, or open this one: chgrp %d %s && chmod g+x %[2]s", n.User.GID, Quote(folder))
-}
-
-// SecretsBeside returns where a generated node with a data folder has its secrets.
-func SecretsBeside(dataDir string) string { return filepath.Join(dataDir, "..", "secrets") }
-
-// Chown returns the command that gives a file to the node's user.
-func (n Node) Chown(path string) string { return "chown " + n.User.Name + " " + Quote(path) }
-
 func (n Node) owns(path string) bool {
 	var st unix.Stat_t
 	return unix.Stat(path, &st) == nil && int(st.Uid) == n.User.UID
@@ -236,14 +161,4 @@ func denied(path string, needs uint32) bool { return errors.Is(unix.Access(path,
 func exists(path string) bool {
 	_, err := os.Stat(path)
 	return err == nil
-}
-
-var plainPath = regexp.MustCompile(`^[\w/.+@-]+$`)
-
-// Quote makes a path one word for a shell.
-func Quote(path string) string {
-	if plainPath.MatchString(path) {
-		return path
-	}
-	return "'" + strings.ReplaceAll(path, "'", `'\''`) + "'"
 }

@@ -55,6 +55,15 @@ func lookUp(name string) (User, bool) {
 	return u, true
 }
 
+// Group returns the name or the number of the user's group.
+func (u User) Group() string {
+	id := strconv.Itoa(u.GID)
+	if group, err := user.LookupGroupId(id); err == nil {
+		return group.Name
+	}
+	return id
+}
+
 func (u *User) addGroup(id string) {
 	if gid, err := strconv.Atoi(id); err == nil {
 		u.groups = append(u.groups, gid)
