@@ -22,12 +22,10 @@ var helmPages = []string{"docs/kubernetes.md", "docs/workers.md"}
 // replaced has the settings whose generated values a page tells its readers to replace.
 var replaced = map[string][]string{
 	"docs/chains.md":         {"chains[].rpc"},
+	"docs/one-server.md":     {"chains[].rpc"}, // for a site without --chains
 	"docs/proxies.md":        {"edge.addr", "edge.public_url", "edge.domains", "origin.addr", "origin.public_url"},
 	"docs/shared-origins.md": {"roles"},
 }
-
-// afterSponsoring are the pages for an origin that has the snippet of docs/sponsoring.md.
-var afterSponsoring = []string{"docs/mail.md", "docs/runbooks/change-paying-key.md"}
 
 var conflict = regexp.MustCompile(`(\S+) has a different value in line (\d+)`)
 
@@ -52,29 +50,64 @@ func indentation(text string) int { return len(text) - len(strings.TrimLeft(text
 func save(t *testing.T, text string) string {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "streamgate.yaml")
-	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
+	must(t, os.WriteFile(path, []byte(text), 0o600))
+	return path
+}
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
 		t.Fatal(err)
 	}
-	return path
 }
 
 // generated returns the files that the commands write for the service, by command.
 func generated(t *testing.T) map[string]string {
-	chains := save(t, "- {id: 8453, rpc: [https://base.example]}\n- {id: 1, rpc: [https://eth.example]}\n")
-	read := func(n cli.NewNode, err error) string {
-		if err != nil {
-			t.Fatal(err)
-		}
-		text, err := os.ReadFile(n.Config)
-		if err != nil {
-			t.Fatal(err)
-		}
-		return strings.ReplaceAll(string(text), filepath.Dir(n.Config), "/var/lib/streamgate")
-	}
+	chains := save(t, "- {id: 8453, rpc: [https://base.example]}\n")
+	o := cli.NodeOptions{DataDir: t.TempDir(), Name: "origin-1", Region: "eu-west", Advertise: "127.0.0.1"}
+	first, err := setup.Init(t.Context(), cli.InitOptions{NodeOptions: o, Chains: chains})
+	must(t, err)
 
-	first := cli.NodeOptions{DataDir: t.TempDir(), Name: "origin-1", Region: "eu-west", Advertise: "127.0.0.1", Ports: 21000}
-	return map[string]string{
-		"cluster init": read(setup.Init(t.Context(), cli.InitOptions{NodeOptions: first, Chains: chains})),
+	o.DataDir = t.TempDir()
+	o.Advertise = "192.0.2.1" // a site on loopback has other listeners
+	site, err := setup.FilesIn(o.DataDir)
+	must(t, err)
+	c, err := site.SiteConfig(cli.SetupOptions{NodeOptions: o, Domain: "watch.example.org", Chains: chains})
+	must(t, err)
+	must(t, site.CreateSite(c, ""))
+
+	files := map[string]string{}
+	for command, path := range map[string]string{"cluster init": first.Config, "setup": site.Config} {
+		text, err := os.ReadFile(path)
+		must(t, err)
+		files[command] = strings.ReplaceAll(string(text), filepath.Dir(path), "/var/lib/streamgate")
+	}
+	return files
+}
+
+// inserted puts the inner lines of a snippet's first section below that section's name in a file. It appends the rest.
+func inserted(file, snippet string) string {
+	m := regexp.MustCompile(`^(\w+:\n)((?: .*\n)+)`).FindStringSubmatch(snippet)
+	if m == nil || !strings.Contains(file, "\n"+m[1]) {
+		return file + snippet
+	}
+	return strings.Replace(file, "\n"+m[1], "\n"+m[0], 1) + snippet[len(m[0]):]
+}
+
+// checkSnippet loads each generated file with a snippet.
+func (p page) checkSnippet(t *testing.T, s line, files map[string]string) {
+	for command, file := range files {
+		file = p.withoutReplaced(file, s.code)
+		ways := map[string]string{"appended to": file + s.code}
+		if command == "setup" && !strings.HasPrefix(s.code, "chains:") { // one list cannot have a chain twice
+			ways["inserted into"] = inserted(file, s.code)
+		}
+
+		for way, text := range ways {
+			if _, err := conf.Load(save(t, text), nil, nil); err != nil {
+				t.Error(p.says(s, "%s the file of %s: %v", way, command, err))
+			}
+		}
 	}
 }
 
@@ -97,7 +130,12 @@ func (p page) withoutReplaced(file, snippet string) string {
 
 func TestSnippetsFitTheGeneratedFiles(t *testing.T) {
 	files, pages := generated(t), manual(t)
-	sponsoring := pages[slices.IndexFunc(pages, func(p page) bool { return p.path == "docs/sponsoring.md" })]
+	sponsoring := pages[slices.IndexFunc(pages, func(p page) bool { return p.path == "docs/sponsoring.md" })].snippets()[0].code
+	presumed := map[string]string{ // what a page says that the file has already
+		"docs/mail.md":                       sponsoring,
+		"docs/runbooks/change-paying-key.md": sponsoring,
+		"docs/stablecoins.md":                "chains: [{id: 1, rpc: [https://eth.example]}]\n",
+	}
 
 	found := 0
 	for _, p := range pages {
@@ -106,15 +144,8 @@ func TestSnippetsFitTheGeneratedFiles(t *testing.T) {
 		}
 		for _, s := range p.snippets() {
 			found++
-			if slices.Contains(afterSponsoring, p.path) {
-				s.code += sponsoring.snippets()[0].code
-			}
-			for command, file := range files {
-				file = p.withoutReplaced(file, s.code)
-				if _, err := conf.Load(save(t, file+s.code), nil, nil); err != nil {
-					t.Error(p.says(s, "appended to the file of %s: %v", command, err))
-				}
-			}
+			s.code += presumed[p.path]
+			p.checkSnippet(t, s, files)
 		}
 	}
 
