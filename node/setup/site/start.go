@@ -26,15 +26,32 @@ func (a *attempt) start(ctx context.Context) error {
 
 	fmt.Fprintln(a.Progress, "Starting the site…")
 	switch {
-	case a.Serve:
-		return beside(ctx, func(ctx context.Context) error { return a.Run(ctx, a.conf) }, a.finishAndStay)
-	case hasService:
+	case hasService && !a.Serve:
 		if err := setup.StartService(); err != nil {
 			return err
 		}
 		return beside(ctx, watchService, func(ctx context.Context) error { return a.finishAndReport(ctx, cli.SiteRunning) })
+	case a.conf.Node.StagedUpgrades:
+		return a.startStaged(ctx)
+	case a.Serve:
+		return beside(ctx, func(ctx context.Context) error { return a.Run(ctx, a.conf) }, a.finishAndStay)
 	}
 	return a.runBriefly(ctx)
+}
+
+// startStaged is for node.staged_upgrades, with which running the node replaces this process by the committed release.
+func (a *attempt) startStaged(ctx context.Context) error {
+	if !a.isNew && !a.Serve {
+		return fmt.Errorf("the site has staged upgrades: run 'streamgate serve --config %s', then this command again", a.files.Config)
+	}
+
+	if a.isNew { // it has no other release yet
+		err := a.runBriefly(ctx)
+		if err != nil || !a.Serve {
+			return err
+		}
+	}
+	return a.Run(ctx, a.conf)
 }
 
 func (a *attempt) finishAndReport(ctx context.Context, state cli.SiteState) error {
@@ -63,10 +80,16 @@ func (a *attempt) finishAndStay(ctx context.Context) error {
 func (a *attempt) runBriefly(ctx context.Context) error {
 	quiet := a.conf
 	quiet.Log.Level, quiet.Log.Format = "error", "console"
+	quiet.Node.StagedUpgrades = false
+
+	afterwards := cli.SiteStopped
+	if a.Serve {
+		afterwards = cli.SiteServing
+	}
 
 	var site cli.Site
 	err := beside(ctx, func(ctx context.Context) error { return a.Run(ctx, quiet) }, func(ctx context.Context) (err error) {
-		site, err = a.finish(ctx, cli.SiteStopped)
+		site, err = a.finish(ctx, afterwards)
 		return err
 	})
 	if err != nil {

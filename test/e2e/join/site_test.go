@@ -118,3 +118,14 @@ func TestSiteIsNotMadeWhileItsUDPPortIsTaken(t *testing.T) {
 		t.Errorf("the folder has %v, %v", left, err)
 	}
 }
+
+func TestSiteWithStagedUpgradesInvitesItsOwner(t *testing.T) {
+	m := newMachine(t)
+	m.program = m.program.With("STREAMGATE_NODE_STAGED_UPGRADES=true")
+
+	site := m.setUp()
+
+	if !strings.HasPrefix(site["invitation"], site["studio"]+"/#invitation=") {
+		t.Errorf("got %v", site)
+	}
+}
