@@ -152,9 +152,6 @@ func PublicHosts(c *conf.Config) []string {
 	if c.ServesCreators() { // for commands on the same machine
 		out = append(out, "localhost", "127.0.0.1", "::1")
 	}
-	if c.ServesCreators() && c.Has(model.EdgeRole) { // PublicURL is the edge's
-		out = append(out, c.Origin.Host())
-	}
 	for _, a := range c.Node.PublicAddresses {
 		if ip, err := netip.ParseAddr(a); err == nil {
 			out = append(out, ip.String())
@@ -165,6 +162,12 @@ func PublicHosts(c *conf.Config) []string {
 		if c.Has(model.EdgeRole) {
 			out = append(out, admission.WatchHost(z))
 		}
+	}
+
+	studio := c.Origin.Host()
+	hasTwoNames := c.ServesCreators() && c.Has(model.EdgeRole) && studio != c.Edge.Host()
+	if hasTwoNames && !slices.Contains(out, studio) { // PublicURL is the edge's
+		out = append(out, studio)
 	}
 	return out
 }

@@ -6,12 +6,17 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"net"
 	"net/http"
 	"os"
 	"strings"
 	"testing"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // siteOnLoopback is the start of a command that makes a site without DNS.
@@ -127,5 +132,38 @@ func TestSiteWithStagedUpgradesInvitesItsOwner(t *testing.T) {
 
 	if !strings.HasPrefix(site["invitation"], site["studio"]+"/#invitation=") {
 		t.Errorf("got %v", site)
+	}
+}
+
+func TestSitesOwnCertificateIsRenewedWithBothNames(t *testing.T) {
+	m := newMachine(t)
+	m.setUp()
+	ca, err := tlsutil.LoadIssuer(m.read("ca.pem"), m.read("ca.key"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	key, err := tlsutil.NewKey()
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	keyPEM, keyErr := tlsutil.KeyPEM(key)
+	expiring, certErr := ca.Server(key.Public(), []string{"localhost"}, time.Second)
+	expiring = append(expiring, keyPEM...)
+	if err := errors.Join(keyErr, certErr, os.WriteFile(m.secret("public.pem"), expiring, 0o600)); err != nil {
+		t.Fatal(err)
+	}
+
+	m.serve()
+	wait.Until(t, "a new certificate", func() bool { return !bytes.Equal(m.read("public.pem"), expiring) })
+
+	renewed, err := tls.LoadX509KeyPair(m.secret("public.pem"), m.secret("public.pem"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, name := range []string{"films.test", "studio.films.test", "localhost"} {
+		if err := renewed.Leaf.VerifyHostname(name); err != nil {
+			t.Error(err)
+		}
 	}
 }
