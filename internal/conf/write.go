@@ -37,11 +37,7 @@ func Write(c Config) ([]byte, error) {
 
 // WriteChanged encodes the settings of c that differ from the defaults. People can read such a
 // file, and a later release can change the defaults of the others.
-// It indents by four spaces, on which operators' scripts rely.
-func WriteChanged(c Config) ([]byte, error) { return WriteChangedIndented(c, 4) }
-
-// WriteChangedIndented is WriteChanged with another indentation. The manual indents by two spaces.
-func WriteChangedIndented(c Config, spaces int) ([]byte, error) {
+func WriteChanged(c Config) ([]byte, error) {
 	const op = "internal/conf.WriteChanged"
 	var now, usual yaml.Node
 	if err := now.Encode(c); err != nil {
@@ -54,7 +50,9 @@ func WriteChangedIndented(c Config, spaces int) ([]byte, error) {
 
 	var out bytes.Buffer
 	enc := yaml.NewEncoder(&out)
-	enc.SetIndent(spaces)
+	if c.SharesPort() { // like the manual. Other layouts keep four spaces, on which operators' scripts rely
+		enc.SetIndent(2)
+	}
 	err := enc.Encode(&now)
 	return out.Bytes(), fault.As(op, fault.Invalid, err)
 }

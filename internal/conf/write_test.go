@@ -74,7 +74,10 @@ func TestWrittenFilesKeepTheirIndentation(t *testing.T) {
 	if b, err := conf.WriteChanged(c); err != nil || !strings.HasPrefix(string(b), "node:\n    name: edge-1\n") {
 		t.Errorf("by default: %q, %v", b, err)
 	}
-	if b, err := conf.WriteChangedIndented(c, 2); err != nil || !strings.HasPrefix(string(b), "node:\n  name: edge-1\n") {
+
+	c.Roles = []model.Role{model.OriginRole, model.EdgeRole}
+	c.Origin.Addr = c.Edge.Addr
+	if b, err := conf.WriteChanged(c); err != nil || !strings.HasPrefix(string(b), "node:\n  name: edge-1\n") {
 		t.Errorf("with two spaces: %q, %v", b, err)
 	}
 }

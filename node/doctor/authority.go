@@ -2,12 +2,14 @@ package doctor
 
 import (
 	"context"
+	"errors"
 	"net"
 	"os"
 	"strings"
 
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/conf"
+	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/acme"
 )
@@ -30,16 +32,20 @@ func checkPublicCertificate(what string, c conf.Config, files conf.KeyPair) cli.
 // checkAuthority checks that the ACME authority answers and accepts the configured account.
 func checkAuthority(ctx context.Context, c conf.Config) cli.Finding {
 	const what = "certificate authority"
+	const mayConnect = "check acme.directory, and that this machine may connect to it"
+
 	roots, err := acme.Roots(c.ACME.CAFile)
 	if err != nil {
-		return bad(what, "correct acme.ca_file", "%v", err)
+		return bad(what, "correct acme.ca_file", "%s", fault.Detail(err))
 	}
 	ctx, cancel := context.WithTimeout(ctx, answerWithin)
 	defer cancel()
 	needsAccount, err := acme.Ask(ctx, c.ACME.Directory, roots)
 	switch {
+	case errors.Is(err, context.DeadlineExceeded):
+		return bad(what, mayConnect, "%s does not answer", c.ACME.Directory)
 	case err != nil:
-		return bad(what, "check acme.directory, and that this machine may connect to it; for a private authority also acme.ca_file", "%v", err)
+		return bad(what, mayConnect+"; for a private authority also acme.ca_file", "%s", fault.Detail(err))
 	case needsAccount && c.ACME.KeyID == "":
 		return bad(what, "get an external account binding for this node from the authority, and set acme.eab_key_id and acme.eab_hmac_file", "%s requires an account of its own", c.ACME.Directory)
 	}

@@ -60,7 +60,8 @@ func otherPort(l conf.Listener) string {
 		return "move all ports with --ports"
 	}
 	variable := conf.EnvPrefix + strings.ToUpper(strings.ReplaceAll(l.Setting, ".", "_"))
-	return fmt.Sprintf("change the port in %s=%s", variable, l.Addr)
+	host, _, _ := net.SplitHostPort(l.Addr) // validated
+	return fmt.Sprintf("choose another port with %s=%s", variable, net.JoinHostPort(host, "PORT"))
 }
 
 func tryPort(l conf.Listener) error {

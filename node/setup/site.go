@@ -19,8 +19,6 @@ const (
 	letsEncrypt = "https://acme-v02.api.letsencrypt.org/directory"
 	// siteCache is small because a miss costs only a read from this machine's disk, and ffmpeg needs the memory.
 	siteCache = 128 << 20
-	// manualIndent is that of the manual's snippets.
-	manualIndent = 2
 
 	backupKeyFile = "backup.key"
 )
@@ -107,7 +105,7 @@ func (f Files) CheckNoSite() error {
 
 // CreateSite writes the files of a site. It keeps keys for paying and backups that are already in their places.
 func (f Files) CreateSite(c conf.Config, payingKey string) error {
-	settings, err := conf.WriteChangedIndented(c, manualIndent)
+	settings, err := conf.WriteChanged(c)
 	if err != nil {
 		return err
 	}

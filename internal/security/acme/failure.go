@@ -88,9 +88,9 @@ func (k *Renewer) howToProve(name string) string {
 		_, zone, _ := strings.Cut(name, ".")
 		return "Delegate the zone " + zone + " to the cluster's DNS servers: NS records for it in the domain above, and port 53 open for UDP and TCP"
 	case HTTP:
-		return "Point the address record of " + name + " at this node, and open port 80"
+		return "Point the address record of " + name + " at this node, and open port 80 in its firewall and in the provider's"
 	}
-	return "Point the address record of " + name + " at this node, and open port 443 for TCP"
+	return "Point the address record of " + name + " at this node, and open port 443 for TCP in its firewall and in the provider's"
 }
 
 // Check reports an expired certificate, and why the authority issues no new one.
