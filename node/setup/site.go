@@ -19,6 +19,8 @@ const (
 	letsEncrypt = "https://acme-v02.api.letsencrypt.org/directory"
 	// siteCache is small because a miss costs only a read from this machine's disk, and ffmpeg needs the memory.
 	siteCache = 128 << 20
+	// siteDiskCache is small because it repeats what the origin stores on the same disk.
+	siteDiskCache = 1 << 30
 
 	backupKeyFile = "backup.key"
 )
@@ -58,6 +60,8 @@ func (f Files) SiteConfig(o cli.SetupOptions) (conf.Config, error) {
 	c.Edge.Domains = []string{conf.DomainOf(c.Edge.PublicURL)}
 	c.Edge.TLS = c.Origin.TLS
 	c.Edge.MemoryBytes = min(c.Edge.MemoryBytes, siteCache)
+	c.Edge.DiskBytes = siteDiskCache
+	c.Edge.FallbackBytes = 0 // this edge cannot outlast its origin
 
 	c.Origin.Addr, c.Origin.RTMPSAddr = at(https), at(rtmps)
 	c.Origin.LoginDomains = slices.Clone(c.Edge.Domains)
