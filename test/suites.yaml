@@ -524,6 +524,12 @@ suites:
     tier: test-release
     run: test/release/deploy/run.sh
 
+  - name: test-setup
+    about: follow docs/one-server.md on a fresh server, also with faults, and sell there; RUN=guide, PGO=off or REUSE=yes
+    tier: test-release
+    needs: *browser
+    run: test/release/setup/run.sh $RUN
+
   - name: test-rollouts
     about: good and bad releases by canary and blue-green, under browsers and ffmpeg; needs an idle machine; RUN=Bad
     tier: test-release

@@ -1,0 +1,35 @@
+#!/usr/bin/env bash
+# Runs each scenario NAME.test.mjs on a fresh server of its own, which has only the package; see fixture.mjs.
+# Arguments are the names of scenarios or benchmarks. Needs root on Debian, and `make build`.
+#   PGO=off    build the package in seconds, without optimization
+#   REUSE=yes  install the package of the last run
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+here=test/release/setup
+
+files=()
+for name in "$@"; do
+	file=$(compgen -G "$here/$name.*.mjs") || { echo "test-setup: $here has no scenario \"$name\"" >&2; exit 2; }
+	files+=("$file")
+done
+[ $# -gt 0 ] || files=("$here"/*.test.mjs)
+
+. test/release/deploy/prepare.sh
+export built=$PWD/test/artifacts/setup
+
+if [ -z "${REUSE:-}" ]; then
+	echo "building the package"
+	rm -rf "$built/dist"
+	DIST=$built/dist make package ARCH="$(go env GOHOSTARCH)" ONLY=deb >"$shared/build" 2>&1 || { cat "$shared/build"; exit 1; }
+fi
+go build -o "$built/" ./$here/providers ./$here/audience
+ffmpeg -v error -f lavfi -i testsrc2=s=640x360:r=25:d=20 -f lavfi -i sine=d=20 -c:v libx264 -preset ultrafast -c:a aac "$shared/film.mp4"
+
+status=0
+for file in "${files[@]}"; do
+	name=$(basename "${file%%.*}")
+	echo "== $name"
+	# $top also names the control groups.
+	top=$shared/${shared##*/}-$name isolated $here/world.sh run_scenario "$file" || status=1
+done
+exit $status

@@ -1,0 +1,100 @@
+#!/usr/bin/env bash
+# world.sh FUNCTION ARGUMENT... builds or changes what surrounds a site: its server, DNS, certificate authority and
+# providers. run.sh calls run_scenario in new namespaces, and the scenario calls other functions through fixture.mjs.
+# shellcheck disable=SC2154
+set -euo pipefail
+. test/release/packages/machine.sh
+. test/release/deploy/page.sh
+. test/release/deploy/internet.sh
+. test/release/deploy/machines.sh
+
+page=docs/one-server.md
+deb=$(echo "$built"/dist/*.deb)
+stands_for+=(-e "s/_VERSION_/_$(basename "$deb" | cut -d_ -f2)_/")
+server_ip=192.0.2.1
+resolvers=(203.0.113.53)
+authority_ip=203.0.113.80
+providers=providers.example.net providers_ip=198.51.100.10
+roots=$top/roots.pem
+
+# Each call is a process of its own, so the process IDs are kept in a file.
+save_state() { declare -p nspawns leaders resolver_pids >"$top/state"; }
+[ ! -e "$top/state" ] || . "$top/state"
+use 1
+
+records() { block '1. Point two names at the server' 1; }
+
+# set_records RECORDS changes the zone, and empties the caches as if the old records had expired.
+set_records() {
+	manage_domain "$1"
+	kill -HUP "${resolver_pids[@]}"
+	await 20 "the resolver" dig +time=1 +tries=1 "@${resolvers[0]}" "$authority"
+	inside resolvectl flush-caches
+}
+
+# open_ports [EXCEPT] opens the ports in the page's table, each for the protocols that it names.
+open_ports() {
+	local protocol matches=()
+	for protocol in TCP UDP; do
+		while read -r port; do
+			[ "$port" = "${1:-}" ] || matches+=("${protocol,,} dport $port")
+		done < <(sed -nE "s/^\| ([0-9]+) [^|]*$protocol.*/\1/p" "$page")
+	done
+	firewall 1 "${matches[@]}"
+}
+
+# set_link HOST up|down connects or disconnects a host.
+set_link() { ip link set "$1" "$2"; }
+
+start_server() {
+	start_machine 1 $server_ip
+	open_ports
+	save_state
+}
+
+reboot_server() {
+	inside systemctl poweroff || true # it may be killed before it exits
+	await 120 "the server to stop" test ! -e "/proc/$nspawn"
+	ip link delete machine-1
+	ip netns delete machine-1
+	start_server
+}
+
+# start_providers ADDRESS starts a chain on which this account has money, Stripe's stand-in and a mail server.
+start_providers() {
+	host providers $providers_ip "${resolvers[0]}"
+	ip netns exec providers bin/streamgate-devchain --block-time 1s --fund "$1" >"$top/chain.log" 2>&1 &
+	SSL_CERT_FILE=$roots ip netns exec providers "$built/providers" -cert "$top/providers.pem" -key "$top/providers.key" >"$top/providers.log" 2>&1 &
+	await 60 "the providers" ip netns exec providers curl --fail --cacert "$roots" "https://chain.$providers"
+}
+
+# trust_in_browser puts the CAs into the database of a home folder, where Chromium looks for them.
+trust_in_browser() {
+	local database=$top/home/.pki/nssdb
+	mkdir -p "$database"
+	certutil -d "sql:$database" -N --empty-password
+	csplit --quiet --elide-empty-files --prefix "$top/root-" "$roots" '/BEGIN/' '{*}'
+	for root in "$top"/root-*; do certutil -d "sql:$database" -A -t C,, -n "${root##*/}" -i "$root"; done
+}
+
+# run_scenario FILE builds everything, and runs the file on a viewer's computer.
+run_scenario() {
+	mkdir "$top"
+	make_internet
+	manage_domain "$(records)"
+	start_resolver resolver "${resolvers[0]}" "local-zone: $providers redirect local-data: \"$providers. A $providers_ip\""
+	start_authority
+	self_sign providers $providers
+	cat "$top/providers.pem" >>"$roots"
+
+	new_machine 1 "${resolvers[0]}"
+	cp "$deb" "$work/root/root/"
+	start_server
+
+	host viewer 203.0.113.7 "${resolvers[0]}"
+	trust_in_browser
+	SSL_CERT_FILE=$roots NODE_EXTRA_CA_CERTS=$roots ip netns exec viewer node --test --test-reporter=spec --test-timeout=900000 "$1" ||
+		"$0" fail "$1" # a new call knows the server after a reboot
+}
+
+"$@"
