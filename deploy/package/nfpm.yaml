@@ -25,6 +25,8 @@ contents:
   - {expand: true, src: "${BUILD}/completion/_streamgate", dst: /usr/share/zsh/site-functions/_streamgate, packager: rpm, file_info: {mode: 0644}}
   - {src: LICENSE, dst: /usr/share/doc/streamgate/copyright, file_info: {mode: 0644}}
   - {src: "deploy/examples/*.yaml", dst: /usr/share/doc/streamgate/examples/, file_info: {mode: 0644}}
+  - {src: "docs/*.md", dst: /usr/share/doc/streamgate/docs/, file_info: {mode: 0644}}
+  - {src: "docs/runbooks/*.md", dst: /usr/share/doc/streamgate/docs/runbooks/, file_info: {mode: 0644}}
 
 scripts:
   postinstall: deploy/package/scripts/postinstall.sh

@@ -98,9 +98,9 @@ func (r Restored) text(isService bool) string {
 		text += "Deletion is on hold, because the bucket may have newer content. It lasts until you run 'streamgate storage release' (docs/runbooks/older-database.md).\n"
 	}
 	if r.BackupsOff {
-		text += "Its backups are off. Unless it is only a test copy, set backup.url in its configuration.\n"
+		return text + "Its backups are off. Unless it is only a test copy, set backup.url in its configuration.\n"
 	}
-	return text
+	return text + "Run 'streamgate doctor': changes to the systemd unit are not restored, and backups to a folder need one.\n"
 }
 
 func backupRestoreCmd(d Deps, api *kit.API) *cobra.Command {

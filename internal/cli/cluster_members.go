@@ -101,7 +101,12 @@ func printMember(w io.Writer, n listedNode) {
 		state = "not ready: " + s.Reasons[0].Part
 	}
 	var chains []string
+	listed := map[model.ChainID]bool{} // a node with several roles reports a chain for each
 	for _, c := range s.Chains {
+		if listed[c.Chain] {
+			continue
+		}
+		listed[c.Chain] = true
 		chains = append(chains, fmt.Sprintf("%d at %d, %s", c.Chain, c.Head.Number, seenAgo(c.Age)))
 	}
 	load := "-"

@@ -86,6 +86,9 @@ func examine(ctx context.Context, d Deps, file string, roles []string, delegatio
 	switch {
 	case errors.Is(err, fs.ErrPermission):
 		findings[0].Fix = "run doctor with sudo"
+	case file == "" && len(c.Roles) == 0:
+		findings[0].Fix = "name the node's file with --config, or make a site with 'streamgate setup DOMAIN'"
+		findings = append(findings, d.Doctor(ctx, c)...)
 	case reflect.ValueOf(c).IsZero(): // the file cannot be read, so there is nothing to check
 		findings[0].Fix = "correct the file or the STREAMGATE_* variables, then run doctor again for the other checks"
 	default:

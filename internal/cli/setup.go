@@ -152,7 +152,7 @@ func (s Site) paragraphs() []string {
 		out = append(out, fmt.Sprintf("The site pays the fees for passes from this account. Send it a little of each chain's coin:\n  %s\n"+
 			"Its daily limits, by chain: %s (origin.claims.daily_limits).", s.PayingAccount, strings.Join(c.Origin.Claims.DailyLimits, ", ")))
 	}
-	if c.ACME.Directory == "" {
+	if c.ACME.Directory == "" && len(c.Edge.TrustedProxies) == 0 {
 		out = append(out, "Browsers must trust this CA, or they warn and refuse passkeys:\n  "+s.CA)
 	}
 	if s.Config != conf.SystemFile { // else the commands find it
@@ -186,8 +186,10 @@ func (s Site) keysToKeep() string {
 	if c.Backup.KeyFile != "" {
 		lines = append(lines, "  "+c.Backup.KeyFile+"   without it, no backup can be restored")
 	}
+
+	backups := "To check that backups work, run 'streamgate doctor' and 'streamgate backup create'."
 	if c.Backup.URL == "" {
-		lines = append(lines, "Backups are off until you set backup.url (docs/one-server.md).")
+		backups = "Backups are off until you set backup.url (docs/one-server.md)."
 	}
-	return strings.Join(lines, "\n")
+	return strings.Join(append(lines, backups), "\n")
 }

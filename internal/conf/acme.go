@@ -15,6 +15,9 @@ const WatchLabel = "watch"
 // OriginLabel is the label, below the cluster's zone, of the name that origins can share.
 const OriginLabel = "origin"
 
+// LetsEncrypt is the authority of a site made by `streamgate setup`, unless a variable names another.
+const LetsEncrypt = "https://acme-v02.api.letsencrypt.org/directory"
+
 // Values of ACME.Challenge.
 const (
 	dnsChallenge  = "dns"

@@ -67,6 +67,8 @@ type Cluster struct {
 	Seeds         []string `yaml:"seeds" env:"SEEDS"`         // gossip addresses of other nodes
 	Bootstrap     bool     `yaml:"bootstrap" env:"BOOTSTRAP"` // true on the first node of a new cluster, which may start alone
 	Profile       string   `yaml:"profile" env:"PROFILE"`     // failure detection: local, edge or geo
+	// DetectedAddress is the machine's address when the settings were made. Load follows it if it changes.
+	DetectedAddress string `yaml:"detected_address,omitempty" env:"DETECTED_ADDRESS"`
 	// Zone is the DNS zone that the cluster's DNS servers answer for; empty without any.
 	Zone string `yaml:"zone" env:"ZONE"`
 	// Origins are host:port of the origins' PeerAddr. They renew the certificate and the secrets

@@ -43,6 +43,7 @@ func Load(path string, environ []string, roles []model.Role) (Config, error) {
 		c.Roles = roles
 	}
 	c.normalize()
+	c.followMachineAddress()
 	c.Node.MinFreeBytes = cmp.Or(c.Node.MinFreeBytes, defaultReserve)
 	c.Node.IndexBytes = cmp.Or(c.Node.IndexBytes, defaultIndex)
 	return c, c.Validate()

@@ -67,6 +67,7 @@ func Check(ctx context.Context, c conf.Config) []cli.Finding {
 	out = append(out, checkContact(ctx, c)...)
 	if isRunning(ctx, c) {
 		ownPorts(out)
+		out = append(out, checkWarnings(ctx, c)...)
 		out = append(out, checkRegions(ctx, c)...)
 	}
 	return addPermissions(ctx, c, append(nameSettings(out), checkSettings(c)...))

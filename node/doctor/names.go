@@ -10,6 +10,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/conf"
+	"github.com/streamgate/streamgate/internal/process/machine"
 )
 
 const dnsCheck = "DNS"
@@ -51,13 +52,7 @@ func ownAddresses(n conf.Node) (own []netip.Addr) {
 			own = append(own, a)
 		}
 	}
-
-	networks, _ := net.InterfaceAddrs() // the configured ones have to do then
-	for _, network := range networks {
-		if p, err := netip.ParsePrefix(network.String()); err == nil {
-			own = append(own, p.Addr())
-		}
-	}
+	own = append(own, machine.Addresses()...)
 	return slices.DeleteFunc(own, func(a netip.Addr) bool { return !a.IsGlobalUnicast() })
 }
 

@@ -87,7 +87,12 @@ func checkBackupsOn(b conf.Backup) []cli.Finding {
 	if b.URL != "" {
 		return nil
 	}
-	return []cli.Finding{warn("backups", "set backup.url and backup.key_file (docs/runbooks/restore.md)", "backups are off")}
+
+	missing := "backup.url"
+	if b.KeyFile == "" {
+		missing += " and backup.key_file"
+	}
+	return []cli.Finding{warn("backups", "set "+missing+" (docs/runbooks/restore.md)", "backups are off")}
 }
 
 // checkAudit warns unless the operator has chosen how long audit lines are kept.

@@ -4,11 +4,13 @@ import (
 	"context"
 	"io"
 	"net/http"
+	"os"
 	"strings"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/conf"
+	"github.com/streamgate/streamgate/internal/security/acme"
 )
 
 // isRunning reports whether a node with this configuration runs. It then has all its ports, because
@@ -43,4 +45,28 @@ func ownPorts(all []cli.Finding) {
 			all[i] = good(f.Check, "in use by this node, which is running")
 		}
 	}
+}
+
+// checkWarnings reports those warnings of a running node that keep visitors out, although it is ready.
+func checkWarnings(ctx context.Context, c conf.Config) (found []cli.Finding) {
+	_, report := askNode(ctx, c, "/readyz")
+	_, notIssued := os.Stat(acme.CertificateFile(acme.Folder(c.Node.DataDir)))
+	retry := "to retry at once: streamgate cluster replace-certificate " + string(c.Node.Name)
+
+	for line := range strings.Lines(string(report)) {
+		code, says, _ := strings.Cut(strings.TrimPrefix(strings.TrimSpace(line), "soon: "), ": ")
+		behindItself := code == "behind-origin" && strings.Contains(says, string(c.Node.Name))
+		missesOwnOrigin := c.SharesPort() && (behindItself || code == "no-origin")
+
+		switch {
+		case code == "certificate-not-issued" && notIssued != nil:
+			found = append(found, bad("public certificate", retry, "%s", says))
+		case code == "certificate-not-issued":
+			found = append(found, warn("public certificate", retry, "%s", says))
+		case missesOwnOrigin:
+			found = append(found, bad("own origin", "make sure that cluster.advertise_host leads to this machine, and restart the node",
+				"the edge does not reach the origin of this node: has the machine's address changed?"))
+		}
+	}
+	return found
 }

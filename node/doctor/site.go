@@ -27,7 +27,23 @@ func NewSiteNeeds(ctx context.Context, c conf.Config) []cli.Finding {
 
 // CertificateNeeds checks that the authority answers, and that the site's names lead to this machine.
 func CertificateNeeds(ctx context.Context, c conf.Config) []cli.Finding {
-	return append(checkNames(ctx, c), checkAuthority(ctx, c))
+	return append(checkNames(ctx, c), checkAuthority(ctx, c), checkChallengePort(c))
+}
+
+// checkChallengePort finds a site that does not listen where the authority will look for it.
+func checkChallengePort(c conf.Config) cli.Finding {
+	const what = "proof of names"
+	_, port, _ := net.SplitHostPort(c.Edge.Addr) // validated
+	if c.ACMEChallenge() != "tls-alpn" || port == "443" {
+		return good(what, "%s", c.ACMEChallenge())
+	}
+
+	report := warn // port 443 may be forwarded, and a private authority may use another one
+	if c.ACME.Directory == conf.LetsEncrypt && strings.HasSuffix(c.Edge.PublicURL, ":"+port) {
+		report = bad
+	}
+	return report(what, "leave out --ports, or add --self-signed; behind a web server, see docs/proxies.md",
+		"authorities connect to port 443, but the site listens on %s", port)
 }
 
 // FreePorts checks that a stopped node can open all its ports.
@@ -41,7 +57,7 @@ func FreePorts(c conf.Config) (found []cli.Finding) {
 		case err == nil:
 			found = append(found, good(what, "free"))
 		case errors.Is(err, fs.ErrPermission):
-			found = append(found, bad(what, "run the command as root, or choose high ports with --ports", "%v", err))
+			found = append(found, bad(what, "run the command as root, or try it with --ports 20000 --self-signed", "%v", err))
 		case errors.Is(err, syscall.EADDRINUSE):
 			fix := fmt.Sprintf("stop and disable the program that `ss -lptun sport :%s` shows, or %s", port, otherPort(l))
 			found = append(found, bad(what, fix, "%v", err))

@@ -115,7 +115,8 @@ func (n *node) checkNew() error {
 		return empty(n.dir)
 	}
 	if _, err := os.Stat(n.config); !errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("%s exists, so this machine has a node already: nothing was changed. Choose another folder with --data", n.config)
+		return fmt.Errorf("%s exists, so this machine has a node already: nothing was changed. "+
+			"If nobody needs that node, delete it first (docs/packages.md#remove). To try a copy instead, use --data", n.config)
 	}
 	return nil
 }

@@ -1,68 +1,23 @@
 package setup
 
 import (
-	"bufio"
 	"errors"
 	"net"
 	"net/netip"
 	"os"
 	"strconv"
-	"strings"
 	"syscall"
+
+	"github.com/streamgate/streamgate/internal/process/machine"
 )
 
-// machineAddress returns the address of the interface with the default route. It sends nothing.
+// machineAddress returns the address of the interface with the default route.
 func machineAddress() (netip.Addr, error) {
-	for _, table := range []struct {
-		file, none        string
-		route, out, width int // columns
-	}{{"/proc/net/route", "00000000", 1, 0, 8}, {"/proc/net/ipv6_route", strings.Repeat("0", 32), 0, 9, 10}} {
-		if name := defaultInterface(table.file, table.none, table.route, table.out, table.width); name != "" {
-			if a, ok := addressOf(name, table.width == 8); ok {
-				return a, nil
-			}
-		}
+	if a, found := machine.Address(); found {
+		return a, nil
 	}
-	return netip.Addr{}, errors.New("this machine has no default route, so its address is unknown: set --advertise to the name or address at which other nodes reach it")
-}
-
-// defaultInterface reads the name of an interface from a routing table of Linux.
-func defaultInterface(file, none string, route, out, width int) string {
-	f, err := os.Open(file)
-	if err != nil {
-		return ""
-	}
-	defer f.Close()
-	for lines := bufio.NewScanner(f); lines.Scan(); {
-		c := strings.Fields(lines.Text())
-		if len(c) < width || c[route] != none || c[out] == "lo" {
-			continue
-		}
-		if width == 8 && c[7] != none || width == 10 && c[1] != "00" { // the mask or prefix of another route
-			continue
-		}
-		return c[out]
-	}
-	return ""
-}
-
-// addressOf returns the first address of an interface that other machines can reach.
-func addressOf(name string, v4 bool) (netip.Addr, bool) {
-	i, err := net.InterfaceByName(name)
-	if err != nil {
-		return netip.Addr{}, false
-	}
-	addrs, err := i.Addrs()
-	if err != nil {
-		return netip.Addr{}, false
-	}
-	for _, a := range addrs {
-		p, err := netip.ParsePrefix(a.String())
-		if err == nil && p.Addr().IsGlobalUnicast() && p.Addr().Is4() == v4 {
-			return p.Addr(), true
-		}
-	}
-	return netip.Addr{}, false
+	return netip.Addr{}, errors.New("this machine has no default route, so its address is unknown: " +
+		"set --advertise to the name or address at which other nodes reach it")
 }
 
 // publicAddress returns the machine's own address if the internet can reach it, else "".

@@ -228,5 +228,11 @@ func (f Files) joinedConfig(b admission.Bundle, o cli.JoinOptions, p ports) (con
 	if err != nil {
 		return c, err
 	}
-	return c, apply(&c, o.NodeOptions)
+
+	err = apply(&c, o.NodeOptions)
+	lacksName := c.ACME.Directory != "" && slices.ContainsFunc(c.PublicNames(), isIP)
+	if err != nil && lacksName {
+		return c, fmt.Errorf("%w\nGive this machine a name in DNS, and repeat the command with --public-url https://NAME", err)
+	}
+	return c, err
 }

@@ -90,20 +90,6 @@ func TestInitRefusesBadInput(t *testing.T) {
 	}
 }
 
-func TestDefaultRouteIsFound(t *testing.T) {
-	v4 := write(t, "route", "Iface\tDestination\tGateway\tFlags\tRefCnt\tUse\tMetric\tMask\tMTU\tWindow\tIRTT\n"+
-		"eth1\t0000000A\t00000000\t0001\t0\t0\t0\t000000FF\t0\t0\t0\neth0\t00000000\t0100000A\t0003\t0\t0\t0\t00000000\t0\t0\t0\n")
-	if got := defaultInterface(v4, "00000000", 1, 0, 8); got != "eth0" {
-		t.Errorf("IPv4: %q", got)
-	}
-	zero := strings.Repeat("0", 32)
-	v6 := write(t, "ipv6_route", zero+" 00 "+zero+" 00 "+zero+" ffffffff 00000001 00000000 00200200       lo\n"+
-		zero+" 00 "+zero+" 00 fe800000000000000000000000000001 00000400 00000001 00000000 00000003     eth2\n")
-	if got := defaultInterface(v6, zero, 0, 9, 10); got != "eth2" {
-		t.Errorf("IPv6: %q", got)
-	}
-}
-
 // The service sees no home folders, where people download databases.
 func TestDatabaseMustBeWhereTheServiceReadsIt(t *testing.T) {
 	f, err := os.CreateTemp("/tmp", "*.mmdb")

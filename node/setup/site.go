@@ -15,8 +15,6 @@ import (
 )
 
 const (
-	// letsEncrypt is the authority of a site, unless a variable names another.
-	letsEncrypt = "https://acme-v02.api.letsencrypt.org/directory"
 	// siteCache is small because a miss costs only a read from this machine's disk, and ffmpeg needs the memory.
 	siteCache = 128 << 20
 	// siteDiskCache is small because it repeats what the origin stores on the same disk.
@@ -52,6 +50,9 @@ func (f Files) SiteConfig(o cli.SetupOptions) (conf.Config, error) {
 	if err != nil {
 		return c, err
 	}
+	if first.Advertise == "" {
+		c.Cluster.DetectedAddress = c.Cluster.AdvertiseHost
+	}
 
 	at := func(port int) string { return net.JoinHostPort(host, strconv.Itoa(port)) }
 	c.Roles = append(c.Roles, model.EdgeRole)
@@ -72,7 +73,7 @@ func (f Files) SiteConfig(o cli.SetupOptions) (conf.Config, error) {
 		c.Origin.Claims.DailyLimits = append(c.Origin.Claims.DailyLimits, fmt.Sprintf("%d %s", chain.ID, dailyLimit(chain.ID)))
 	}
 
-	c.ACME.Directory = letsEncrypt
+	c.ACME.Directory = conf.LetsEncrypt
 	if err := conf.ApplyVariables(o.Environ, &c); err != nil {
 		return c, err
 	}

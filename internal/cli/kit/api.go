@@ -3,6 +3,7 @@
 package kit
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -67,7 +68,20 @@ func (a *API) With(do func(*client.Client) error) error {
 	if err = do(c); fault.KindOf(err) == fault.Unauthorized {
 		return fault.New("internal/cli/kit.With", fault.Unauthorized, "missing or wrong API token: set --token-file or STREAMGATE_TOKEN to a valid one")
 	}
+	if _, unreachable := errors.AsType[*client.UnreachableError](err); unreachable && a.Server == "" {
+		a.warnOfInvalidService()
+	}
 	return err
+}
+
+// warnOfInvalidService explains why a call went to the default server instead of this machine's origin.
+func (a *API) warnOfInvalidService() {
+	if _, err := textfile.ReadFile(a.System); err != nil {
+		return
+	}
+	if _, err := conf.Load(a.System, nil, nil); err != nil {
+		fmt.Fprintf(a.Err, "Warning: %s is invalid, so the service may be down. Run 'streamgate doctor'.\n", a.System)
+	}
 }
 
 // client makes a client for the origin. The token comes from a file or a variable, because

@@ -8,6 +8,7 @@ import (
 	"net"
 	"os"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/client"
@@ -20,6 +21,8 @@ import (
 
 const (
 	readyWithin = 2 * time.Minute
+	// usualStart is how long a start may take before the command says what it is waiting for.
+	usualStart = 15 * time.Second
 	// issuedWithin is longer than the node waits for the authority's checks.
 	issuedWithin = 4 * time.Minute
 	pollEvery    = 200 * time.Millisecond
@@ -64,6 +67,8 @@ func (a *attempt) awaitReady(ctx context.Context, api *client.Client) error {
 	defer cancel()
 
 	why := "it does not answer"
+	began := time.Now()
+	explain := sync.OnceFunc(func() { fmt.Fprintln(a.Progress, "Still waiting:", why) })
 	for pause(ctx) {
 		status, err := a.status(ctx, api)
 		switch {
@@ -72,7 +77,11 @@ func (a *attempt) awaitReady(ctx context.Context, api *client.Client) error {
 		case len(status.Reasons) > 0:
 			why = status.Reasons[0].Reason
 		case err != nil && ctx.Err() == nil:
-			why = err.Error()
+			why = fault.Detail(err)
+		}
+
+		if time.Since(began) > usualStart {
+			explain()
 		}
 	}
 	return fmt.Errorf("the site is not ready: %s\nRun this command again to continue; 'streamgate doctor' checks the server", why)

@@ -56,7 +56,12 @@ func Setup(ctx context.Context, o cli.SetupOptions) error {
 			return err
 		}
 	}
-	return a.start(ctx)
+
+	err = a.start(ctx)
+	if err != nil && ctx.Err() != nil {
+		return errors.New("interrupted: run the command again to continue")
+	}
+	return err
 }
 
 // configure reads the site's configuration, or makes one.

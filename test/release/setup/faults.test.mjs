@@ -5,11 +5,12 @@ import { connect } from 'node:tls';
 import { eventually } from '../../browser/shop.mjs';
 import { story } from '../../browser/story.mjs';
 import { acceptInvitation, domain, installCommand, openInvitation, publish, server } from './fixture.mjs';
-import { setupCommand, siteURL, withPebble, world } from './fixture.mjs';
+import { execute, newPage, setupCommand, siteURL, studioURL, withPebble, world } from './fixture.mjs';
 
 const step = story();
 await server.run(installCommand);
 let studio;
+let video;
 
 const setup = () => server.run(`${setupCommand} --json`, withPebble).then(JSON.parse);
 
@@ -62,6 +63,7 @@ step('an unreachable certificate authority is named', async (t) => {
 step('a firewall that blocks port 443 is named, and the next try succeeds', async (t) => {
   await world('open_ports', '443');
   await assertRefused(t, /open port 443.*firewall/);
+  assert.match((await server.attempt('streamgate doctor')).stdout, /FAIL +public certificate.*open port 443/);
   const before = await server.checksums();
 
   await world('open_ports');
@@ -80,14 +82,46 @@ step('repeating changes nothing and invites nobody, and another domain is refuse
   assert.deepEqual(await identity(), before);
 });
 
-step('after a reboot, the site has its certificates, its owner and its video', async () => {
-  const video = await publish('/test/film.mp4');
-  const before = await identity();
-  await world('reboot_server');
+async function assertSiteWorks() {
+  const session = `${siteURL}/v1/videos/${video}/sessions`;
+  const play = `curl --fail --max-time 5 -X POST ${session} | grep -o 'https://[^"]*m3u8' | head -1`;
+  const plays = () => execute('bash', '-c', `ffmpeg -v error -xerror -i "$(${play})" -t 2 -f null -`);
+  await eventually('the video plays', async () => (await plays()).code === 0);
 
-  const open = () => fetch(`${siteURL}/v1/videos/${video}/sessions`, { method: 'POST' }).catch(() => undefined);
-  await eventually('the video opens', async () => (await open())?.ok);
-  await studio.page.reload();
-  await studio.page.locator(`.row h2 a[href*="${video}"]`).waitFor();
+  const page = await newPage(); // the owner's browser remembers the former address
+  await page.context().addCookies(await studio.page.context().cookies());
+  await page.goto(studioURL);
+  await page.locator(`.row h2 a[href*="${video}"]`).waitFor();
+  await server.run('streamgate doctor');
+}
+
+step('after a reboot with another address, the site has its certificates, its owner and its video', async () => {
+  video = await publish('/test/film.mp4');
+  const before = await identity();
+
+  await world('reboot_server', '192.0.2.11');
+
+  await assertSiteWorks();
   assert.deepEqual(await identity(), before);
+});
+
+step('a backup brings the site back at a third address', async () => {
+  await server.run(`
+    install -d -o streamgate /mnt/backups
+    install -D <(printf '[Service]\\nReadWritePaths=/mnt/backups\\n') /etc/systemd/system/streamgate.service.d/backups.conf
+    printf 'backup:\\n  url: /mnt/backups\\n' >>/etc/streamgate/streamgate.yaml
+    systemctl daemon-reload
+    systemctl restart streamgate
+    ${setupCommand}
+    streamgate backup create
+    cp /var/lib/streamgate/secrets/backup.key .
+    apt purge --yes streamgate`);
+  await world('reboot_server', '192.0.2.21');
+
+  await server.run(`
+    ${installCommand}
+    streamgate backup restore --from /mnt/backups --key-file backup.key
+    systemctl enable --now streamgate`);
+
+  await assertSiteWorks();
 });

@@ -136,9 +136,11 @@ step('doctor finds no fault', async (t) => {
 step('with the settings for selling, the owner creates a pass', async () => {
   await startProviders();
   const settings = await world('block', '5. Sell', '1', '-e', `s/8453/${chain}/; s#https://base[^"]*#${rpc}#`);
-  await server.run('echo "$settings" >>/etc/streamgate/streamgate.yaml; systemctl restart streamgate', { settings });
-  const [account] = /0x[\da-f]{40}/i.exec(await server.run(setupCommand));
+  await server.run('echo "$settings" >>/etc/streamgate/streamgate.yaml', { settings });
+  const [account] = /0x[\da-f]{40}/i.exec((await server.attempt('streamgate doctor')).stdout);
   await fund(account);
+  await server.run('systemctl restart streamgate');
+  assert.ok((await server.run(setupCommand)).includes(account));
 
   const { contract } = await studio.api('POST', '/v1/passes', { name: 'Film Club' });
   const isDeployed = async () => (await studio.api('GET', `/v1/passes/${contract}`)).collection.state === 'done';

@@ -47,17 +47,20 @@ open_ports() {
 set_link() { ip link set "$1" "$2"; }
 
 start_server() {
-	start_machine 1 $server_ip
+	start_machine 1 "$server_ip"
 	open_ports
 	save_state
 }
 
+# reboot_server [ADDRESS] can give the server another address, and changes its records then.
 reboot_server() {
 	inside systemctl poweroff || true # it may be killed before it exits
 	await 120 "the server to stop" test ! -e "/proc/$nspawn"
 	ip link delete machine-1
 	ip netns delete machine-1
+	server_ip=${1:-$server_ip}
 	start_server
+	set_records "$(records | sed "s/[0-9.]*\$/$server_ip/")"
 }
 
 # start_providers ADDRESS starts a chain on which this account has money, Stripe's stand-in and a mail server.
