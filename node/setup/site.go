@@ -16,9 +16,11 @@ import (
 
 const (
 	// siteCache is small because a miss costs only a read from this machine's disk, and ffmpeg needs the memory.
-	siteCache = 128 << 20
+	siteCache = 32 << 20
 	// siteDiskCache is small because it repeats what the origin stores on the same disk.
 	siteDiskCache = 1 << 30
+	// siteWorkers is one ffmpeg run, which uses up to eight cores. A second one would take 400 MB more for 1080p.
+	siteWorkers = 1
 
 	backupKeyFile = "backup.key"
 )
@@ -67,6 +69,7 @@ func (f Files) SiteConfig(o cli.SetupOptions) (conf.Config, error) {
 	c.Origin.Addr, c.Origin.RTMPSAddr = at(https), at(rtmps)
 	c.Origin.LoginDomains = slices.Clone(c.Edge.Domains)
 	c.Origin.PasskeyDomain = o.Domain
+	c.Origin.Workers = siteWorkers
 	c.Backup.KeyFile = f.secret(backupKeyFile)
 	for _, chain := range c.Chains {
 		c.Origin.Claims.KeyFile = f.secret(conf.PayingKeyFile)
