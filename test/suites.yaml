@@ -771,6 +771,13 @@ benchmarks:
     needs: [setup, build]
     run: test/bench/run.sh transcode $FLAGS
 
+  - name: bench-setup
+    about: peak memory of a site on one server that transcodes 1080p while 50 viewers watch; 8 minutes; PGO=off or REUSE=yes
+    needs: *browser
+    run: |
+      test/bench/transcode/footage.sh test/artifacts/footage
+      test/release/setup/run.sh memory
+
   - name: bench-download
     about: time and memory of downloading a video, and one that is ten times as long; FLAGS="-short 18m"
     needs: [setup, build]
