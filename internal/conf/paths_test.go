@@ -10,7 +10,7 @@ import (
 )
 
 // notPaths are the names of the text settings that name no file or folder, apart from addresses.
-const notPaths = `accent admin advertise_host allowed_origins api_url background background_dark caa challenge congestion_control
+const notPaths = `accent admin advertise_host detected_address allowed_origins api_url background background_dark caa challenge congestion_control
 	contact daily_limits delegate_registry domains eab_key_id email endpoint fetch_networks finality format from host key_recipients
 	level location login_domains name networks origins passkey_domain preset profile project_id public_addresses public_host
 	public_url region relay_url rpc seeds segment_url server text webhook_networks zone acme.directory min_sponsored_price symbol token`
