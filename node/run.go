@@ -276,6 +276,10 @@ func (n *node) addMember() error {
 	p.AddService("trust", n.TrustSync.Run)
 	p.AddService("drain when removed", n.drainWhenRemoved)
 	p.AddService("announcements", func(ctx context.Context) error { return announce(ctx, n.Drain, n.load(), n.Members.Announce, n.Log) })
+
+	if c := n.Conf.Cluster; c.DetectedAddress != "" && c.DetectedAddress == c.AdvertiseHost {
+		p.AddService("own address", n.endWhenAddressChanges)
+	}
 	if n.Admission != nil {
 		p.AddService("hosts of new edges", n.askForNewHosts)
 	}

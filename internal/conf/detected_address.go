@@ -8,19 +8,20 @@ import (
 	"github.com/streamgate/streamgate/internal/process/machine"
 )
 
-// followMachineAddress keeps a site working after its server has got another address, or after a restore on another
-// server. Its roles reach each other at the advertised address.
-func (c *Config) followMachineAddress() {
-	detected, err := netip.ParseAddr(c.Cluster.DetectedAddress)
-	if err != nil || slices.Contains(machine.Addresses(), detected) {
-		return
+// NewAddress returns the machine's address if it has lost DetectedAddress and has another one of that family.
+func (c Cluster) NewAddress() (address string, changed bool) {
+	detected, err := netip.ParseAddr(c.DetectedAddress)
+	if err != nil {
+		return "", false
 	}
-	if current, found := machine.Address(); found {
-		c.replaceDetectedAddress(current.String())
-	}
+
+	current, found := machine.Address()
+	isOther := found && current != detected && current.Is4() == detected.Is4()
+	return current.String(), isOther && !slices.Contains(machine.Addresses(), detected)
 }
 
-// replaceDetectedAddress leaves the addresses that the operator has chosen.
+// replaceDetectedAddress keeps a site working after its server has got another address, or after a restore on another
+// server: its roles reach each other at the advertised address. Addresses that the operator has chosen stay.
 func (c *Config) replaceDetectedAddress(current string) {
 	former := c.Cluster.DetectedAddress
 	c.Cluster.DetectedAddress = current

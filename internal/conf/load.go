@@ -43,7 +43,9 @@ func Load(path string, environ []string, roles []model.Role) (Config, error) {
 		c.Roles = roles
 	}
 	c.normalize()
-	c.followMachineAddress()
+	if address, changed := c.Cluster.NewAddress(); changed {
+		c.replaceDetectedAddress(address)
+	}
 	c.Node.MinFreeBytes = cmp.Or(c.Node.MinFreeBytes, defaultReserve)
 	c.Node.IndexBytes = cmp.Or(c.Node.IndexBytes, defaultIndex)
 	return c, c.Validate()

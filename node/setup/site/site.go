@@ -17,6 +17,7 @@ import (
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/internal/storage/filelock"
 	"github.com/streamgate/streamgate/internal/textfile"
 	"github.com/streamgate/streamgate/node/doctor"
@@ -144,5 +145,5 @@ func payingAccount(file string) (string, error) {
 	if err != nil {
 		return "", fault.As("origin.claims.key_file", fault.Invalid, err)
 	}
-	return key.Address().String(), nil
+	return evm.Checksum(key.Address()), nil
 }
