@@ -5,7 +5,7 @@ import { connect } from 'node:tls';
 import { eventually } from '../../browser/shop.mjs';
 import { story } from '../../browser/story.mjs';
 import { acceptInvitation, domain, installCommand, openInvitation, publish, server } from './fixture.mjs';
-import { execute, newPage, setupCommand, siteURL, studioURL, withPebble, world } from './fixture.mjs';
+import { execute, newPage, output, setupCommand, siteURL, studioURL, withPebble, world } from './fixture.mjs';
 
 const step = story();
 await server.run(installCommand);
@@ -83,10 +83,12 @@ step('repeating changes nothing and invites nobody, and another domain is refuse
 });
 
 async function assertSiteWorks() {
-  const session = `${siteURL}/v1/videos/${video}/sessions`;
-  const play = `curl --fail --max-time 5 -X POST ${session} | grep -o 'https://[^"]*m3u8' | head -1`;
-  const plays = () => execute('bash', '-c', `ffmpeg -v error -xerror -i "$(${play})" -t 2 -f null -`);
-  await eventually('the video plays', async () => (await plays()).code === 0);
+  const request = () => ({ method: 'POST', signal: AbortSignal.timeout(5000) });
+  const session = await eventually('the video opens', async () => {
+    const response = await fetch(`${siteURL}/v1/videos/${video}/sessions`, request()).catch(() => undefined);
+    return response?.ok && response.json();
+  });
+  output(await execute('ffmpeg', '-v', 'error', '-xerror', '-i', session.hls, '-t', '2', '-f', 'null', '-'));
 
   const page = await newPage(); // the owner's browser remembers the former address
   await page.context().addCookies(await studio.page.context().cookies());

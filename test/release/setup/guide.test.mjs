@@ -137,7 +137,7 @@ step('with the settings for selling, the owner creates a pass', async () => {
   await startProviders();
   const settings = await world('block', '5. Sell', '1', '-e', `s/8453/${chain}/; s#https://base[^"]*#${rpc}#`);
   await server.run('echo "$settings" >>/etc/streamgate/streamgate.yaml', { settings });
-  const [, account] = /balance .*?(0x[\da-f]{40})/i.exec((await server.attempt('streamgate doctor')).stdout);
+  const [, account] = /balance .*\n *→.*?(0x[\da-f]{40})/i.exec((await server.attempt('streamgate doctor')).stdout);
   await fund(account);
   await server.run('systemctl restart streamgate');
   assert.ok((await server.run(setupCommand)).includes(account));
