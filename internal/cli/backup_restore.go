@@ -93,7 +93,8 @@ func (r Restored) text(isService bool) string {
 	}
 
 	text := fmt.Sprintf("%s is restored as of %s: %d videos.\nStart it with: %s\n"+
-		"Members, keys, invitations, webhooks, videos and gates are as they were then: repeat later removals and changes (docs/runbooks/restore.md).\n", r.Backup.Node, r.Backup.Ended, r.Backup.Videos, start)
+		"Members, keys, invitations, webhooks, videos and gates are as they were then: repeat later removals and changes (docs/runbooks/restore.md).\n",
+		r.Backup.Node, r.Backup.Ended, r.Backup.Videos, start)
 	if r.Hold != nil {
 		text += "Deletion is on hold, because the bucket may have newer content. It lasts until you run 'streamgate storage release' (docs/runbooks/older-database.md).\n"
 	}

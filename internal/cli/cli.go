@@ -116,7 +116,8 @@ when they sell it.
 
 Flags override STREAMGATE_* variables, which override the configuration file.
 Results go to stdout, logs to stderr. Exit codes: 0 done, 1 failed, 2 wrong usage.`,
-		Example:       "  streamgate demo\n  streamgate setup films.example.org\n  streamgate serve --config edge.yaml --roles edge\n  streamgate video upload film.mp4 --title 'My film'",
+		Example: "  streamgate demo\n  streamgate setup films.example.org\n" +
+			"  streamgate serve --config edge.yaml --roles edge\n  streamgate video upload film.mp4 --title 'My film'",
 		Version:       d.Build.String(),
 		SilenceUsage:  true,
 		SilenceErrors: true,

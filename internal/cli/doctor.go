@@ -32,8 +32,9 @@ runs, today's budget and the oldest waiting step.
 Run as root, it checks files and folders as the node's user. For the service, it also applies the
 variables and the sandbox of the systemd unit.
 It is safe beside a running node. Warnings do not change the exit code.`,
-		Example: "  sudo streamgate doctor\n  streamgate doctor --config edge.yaml --roles edge --json\n  streamgate doctor --config node.yaml --delegation   # also look up the cluster's zone",
-		Args:    cobra.NoArgs,
+		Example: "  sudo streamgate doctor\n  streamgate doctor --config edge.yaml --roles edge --json\n" +
+			"  streamgate doctor --config node.yaml --delegation   # also look up the cluster's zone",
+		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if !configuredWithoutFile(d.Environ, roles, service.Installed(cmd.Context())) {
 				file = kit.ConfigFile(file, conf.SystemFile)

@@ -35,7 +35,10 @@ func defaultInterface(file, none string, route, out, width int) string {
 		if len(c) < width || c[route] != none || c[out] == "lo" {
 			continue
 		}
-		if width == 8 && c[7] != none || width == 10 && c[1] != "00" { // the mask or prefix of another route
+
+		hasMask := width == 8 && c[7] != none
+		hasPrefix := width == 10 && c[1] != "00"
+		if hasMask || hasPrefix { // so it is not the default route
 			continue
 		}
 		return c[out]
