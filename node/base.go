@@ -39,7 +39,11 @@ import (
 // Base holds what every node has, whatever its roles. A node that only transcodes is outside of the
 // cluster, and has nothing from DB on.
 type Base struct {
-	Conf    conf.Config
+	// Conf is FileConf with what owners had entered in the studio when the roles were built.
+	Conf, FileConf conf.Config
+	// IsRestart is true if players may have waited at the node's ports while it was built.
+	IsRestart bool
+
 	Version string
 	Log     *zap.Logger
 	Metrics *prometheus.Registry
@@ -81,6 +85,7 @@ type Base struct {
 	started  time.Time
 	database model.Database // with which the node joins
 
+	restart    chan struct{} // capacity 1
 	reloadable []Reloadable
 	shared     []any // see Shared
 }
@@ -102,7 +107,7 @@ func Shared[T any](b *Base, create func() T) T {
 // before those of the roles.
 func newBase(ctx context.Context, c conf.Config, log *zap.Logger, version string, database model.Database) (*Base, Parts, error) {
 	b := &Base{Conf: c, Version: version, Log: log, Metrics: obs.NewRegistry(version), Health: &health.Registry{}, Drain: operate.NewSwitch(),
-		Trial: verdict.NewStanding(model.TrialProven), started: time.Now(), database: database}
+		Trial: verdict.NewStanding(model.TrialProven), started: time.Now(), database: database, restart: make(chan struct{}, 1)}
 	var parts Parts
 	if err := os.MkdirAll(c.Node.DataDir, 0o700); err != nil {
 		return nil, parts, err

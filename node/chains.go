@@ -96,8 +96,12 @@ func (v ChainView) reason(age time.Duration, watchers []model.Node) health.Reaso
 	}
 	if v.Watches {
 		says := fmt.Sprintf("this watcher has not seen the head of %v %s", v.Chain, since)
+		where := "in chains[].rpc"
+		if v.Chain.Guard != nil {
+			where = "under Setup in the studio"
+		}
 		return health.Reason{Code: chainNotSeen, Says: says + quoteProviders(v.Status().Providers, age),
-			Fix: "Check the providers in chains[].rpc: are their keys valid, and are they up, in sync, and reachable from this node"}
+			Fix: "Check the providers " + where + ": are their keys valid, and are they up, in sync, and reachable from this node"}
 	}
 	for _, w := range watchers {
 		if slices.Contains(w.Chains, v.Chain.ID) {

@@ -38,7 +38,8 @@ type reloader struct {
 	level  zap.AtomicLevel
 	// read is the source's content at the start, with the changes applied since. It differs from running in what flags
 	// override.
-	read conf.Config
+	read   conf.Config
+	hasRun bool // the node has been built before
 
 	mu      sync.Mutex // guards the rest
 	running conf.Config

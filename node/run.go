@@ -20,6 +20,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"os"
 	"slices"
 	"time"
 
@@ -31,9 +32,11 @@ import (
 	"github.com/streamgate/streamgate/cluster/ask"
 	"github.com/streamgate/streamgate/cluster/fanout"
 	"github.com/streamgate/streamgate/internal/conf"
+	"github.com/streamgate/streamgate/internal/conf/studio"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/obs"
+	"github.com/streamgate/streamgate/internal/process/handover"
 )
 
 // Role is a job that a node can have in the cluster.
@@ -53,7 +56,7 @@ type Role struct {
 	Settings func(*conf.Config) error
 }
 
-// ErrChanged ends a node that starts again at once, because it gains or loses a role.
+// ErrChanged ends a node that starts again at once, because it gains or loses a role or a chain.
 var ErrChanged = errors.New("the node is changing its roles")
 
 // node is a node with the parts of all its roles.
@@ -158,6 +161,12 @@ func assemble(ctx context.Context, settings *reloader, log *zap.Logger, version 
 			return nil, fmt.Errorf("role %s: %w", r.Name, err)
 		}
 	}
+
+	file := c
+	c, err := withStudioSetup(file, log)
+	if err != nil {
+		return nil, err
+	}
 	build, err := takeRoles(ctx, &c, log, roles)
 	if err != nil {
 		return nil, err
@@ -166,6 +175,10 @@ func assemble(ctx context.Context, settings *reloader, log *zap.Logger, version 
 	if err != nil {
 		return nil, err
 	}
+	base.FileConf = file
+	base.IsRestart = settings.hasRun || handover.Current() != nil
+	settings.hasRun = true
+
 	for _, build := range build {
 		p, err := build(ctx, base)
 		parts.Add(p)
@@ -185,6 +198,14 @@ func assemble(ctx context.Context, settings *reloader, log *zap.Logger, version 
 		n.Health.Add(check)
 	}
 	return n, nil
+}
+
+// withStudioSetup adds what owners have entered in the studio.
+func withStudioSetup(file conf.Config, log *zap.Logger) (conf.Config, error) {
+	if _, err := os.Stat(studio.Path(file)); err == nil && !file.HasStudioSetup() {
+		log.Warn("settings ignored", zap.String("reason", "owners have entered settings in the studio, but origin.studio_setup is off"))
+	}
+	return studio.Effective(file)
 }
 
 func run(ctx context.Context, settings *reloader, log *zap.Logger, version string, roles []Role) error {
@@ -251,6 +272,7 @@ func (n *node) addCommon() error {
 		admin.Serve("DELETE /migration", p.Migration)
 	}
 	p.AddService("admin", admin.Run)
+	p.AddService("restart", n.awaitRestart)
 	if member {
 		// The last service stops first, so the other nodes stop using this one while it still serves.
 		p.OnStop("leave", func() error { n.Members.Leave(); return nil })

@@ -12,6 +12,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/internal/net/egress"
 )
 
 const (
@@ -62,6 +63,8 @@ type Config struct {
 	MaxLogsPerSecond *float64 // see Chain.MaxLogRate; nil for the default
 
 	Currencies []model.ListedCurrency // empty for the default
+
+	Guard *egress.Guard // see Chain.Guard
 }
 
 // Chain is a chain's complete profile. Immutable.
@@ -82,6 +85,8 @@ type Chain struct {
 	Stuck time.Duration
 	// Providers are in order of preference. Empty for a chain that this node does not watch.
 	Providers []Provider
+	// Guard limits the addresses of providers that the operator has not named; nil for no limit.
+	Guard *egress.Guard
 	// Quorum is how many providers must agree: 1 or 2.
 	Quorum int
 	// CallTimeout is the timeout of a call.
@@ -160,6 +165,7 @@ func New(cfg Config) (Chain, error) {
 		return Chain{}, err
 	}
 	c.IndexFrom = cfg.IndexFrom
+	c.Guard = cfg.Guard
 	c.Quorum, c.CallTimeout, c.Budgets = max(cfg.Quorum, 1), cmp.Or(cfg.CallTimeout, defaultTimeout), cfg.Budgets
 	return c, fault.Wrap(op, c.checkProviders())
 }

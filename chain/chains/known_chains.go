@@ -2,6 +2,8 @@ package chains
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
@@ -88,6 +90,9 @@ const devChain = 31337
 
 // IsTest reports whether a chain is a test network. Unknown chains are not.
 func IsTest(id model.ChainID) bool { return table()[id].test }
+
+// Known returns the ids of the chains that have a profile, in ascending order.
+func Known() []model.ChainID { return slices.Sorted(maps.Keys(table())) }
 
 // profileOf returns a chain's profile, or conservative defaults for an unknown chain.
 func profileOf(id model.ChainID) Chain {

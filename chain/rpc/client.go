@@ -64,11 +64,10 @@ func DialMetered(ctx context.Context, chain chains.Chain, p chains.Provider, m *
 	defer cancel()
 	var err error
 	if p.HTTP != "" {
-		c.http = &http.Transport{MaxIdleConnsPerHost: 16, IdleConnTimeout: 90 * time.Second, Proxy: http.ProxyFromEnvironment, ForceAttemptHTTP2: true, DisableCompression: isLocal(p.HTTP)}
-		c.web = &http.Client{Transport: limitedTransport{c.http}}
+		c.http, c.web = c.newHTTPClient()
 		c.calls, err = gethrpc.DialOptions(dialing, p.HTTP, gethrpc.WithHTTPClient(c.web))
 	} else {
-		c.calls, err = gethrpc.DialOptions(dialing, p.WS, gethrpc.WithWebsocketMessageSizeLimit(maxResponse))
+		c.calls, err = c.dialSocket(dialing, maxResponse)
 	}
 	if err != nil {
 		err = markRefused("", p.HideSecrets(asHTTPError(err)))

@@ -8,8 +8,6 @@ import (
 	"sync"
 	"time"
 
-	gethrpc "github.com/ethereum/go-ethereum/rpc"
-
 	"github.com/streamgate/streamgate/internal/fault"
 )
 
@@ -35,7 +33,7 @@ func (c *Client) FollowLogs(ctx context.Context, f Filter, ring func([]Log)) err
 	}
 	dialCtx, cancel := context.WithTimeout(ctx, c.timeout)
 	defer cancel()
-	ws, err := gethrpc.DialOptions(dialCtx, c.provider.WS, gethrpc.WithWebsocketMessageSizeLimit(maxHeadMessage))
+	ws, err := c.dialSocket(dialCtx, maxHeadMessage)
 	if err != nil {
 		return fault.As(op, fault.Unavailable, c.provider.HideSecrets(err))
 	}

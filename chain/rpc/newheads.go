@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 
-	gethrpc "github.com/ethereum/go-ethereum/rpc"
 	"github.com/streamgate/streamgate/internal/fault"
 )
 
@@ -20,7 +19,7 @@ func (c *Client) Follow(ctx context.Context, ring func(announced Header)) error 
 	}
 	dialCtx, cancel := context.WithTimeout(ctx, c.timeout)
 	defer cancel()
-	ws, err := gethrpc.DialOptions(dialCtx, c.provider.WS, gethrpc.WithWebsocketMessageSizeLimit(maxHeadMessage))
+	ws, err := c.dialSocket(dialCtx, maxHeadMessage)
 	if err != nil {
 		return fault.As(op, fault.Unavailable, c.provider.HideSecrets(err))
 	}

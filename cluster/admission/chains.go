@@ -34,16 +34,24 @@ func ParseChains(text string) ([]conf.Chain, error) {
 
 // chainsFor returns the chains for a node. Addresses of providers often contain a key that costs
 // money, so only watchers get them.
-func chainsFor(text string, roles []model.Role) (string, error) {
-	if slices.Contains(roles, model.WatcherRole) {
-		return text, nil
-	}
+func chainsFor(text string, roles []model.Role, sealed func(model.ChainID) []string) (string, error) {
 	chains, err := ParseChains(text)
-	for i := range chains {
-		chains[i].RPC, chains[i].Budgets, chains[i].Quorum = nil, nil, 0
-	}
 	if err != nil {
 		return "", err
+	}
+
+	watches := slices.Contains(roles, model.WatcherRole)
+	if watches && !slices.ContainsFunc(chains, func(c conf.Chain) bool { return len(c.RPC) == 0 }) {
+		return text, nil // with the settings of later releases
+	}
+
+	for i, c := range chains {
+		switch {
+		case !watches:
+			chains[i].RPC, chains[i].Budgets, chains[i].Quorum = nil, nil, 0
+		case len(c.RPC) == 0 && sealed != nil:
+			chains[i].RPC = sealed(c.ID)
+		}
 	}
 	return FormatChains(chains)
 }

@@ -54,11 +54,14 @@ type Cluster interface {
 	Changed() <-chan struct{}
 }
 
-// Config configures a Service. All fields but Zone, SiteURL, Studio, Chains, Watches, Networks, Authority, Backed and Life are required.
+// Config configures a Service. All fields but Zone, SiteURL, Studio, Chains, SealedProviders, Watches, Networks,
+// Authority, Backed and Life are required.
 type Config struct {
 	Self   Node // this origin
 	Zone   string
 	Chains string // the setting "chains" as YAML, if this origin knows the providers' URLs
+	// SealedProviders returns the URLs for a chain that has none in Chains, which is stored in plain text.
+	SealedProviders func(model.ChainID) []string
 	// SiteURL is the setting site.url, whose host all edges share.
 	SiteURL string
 	Studio  Studio

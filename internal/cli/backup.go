@@ -14,6 +14,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/conf"
+	"github.com/streamgate/streamgate/internal/conf/studio"
 )
 
 // Backups makes, checks and restores backups.
@@ -124,6 +125,11 @@ func (p *locationFlags) location(ctx context.Context, d Deps) (conf.Backup, erro
 			return conf.Backup{}, err
 		}
 		c = loaded
+		if p.URL == "" { // the studio's keys are only for its own bucket
+			if c, err = studio.Effective(loaded); err != nil {
+				return conf.Backup{}, err
+			}
+		}
 	} else if err := conf.ApplyVariables(d.Environ, &c); err != nil {
 		return conf.Backup{}, kit.Usage(err)
 	}
@@ -168,7 +174,14 @@ backup resumes. If the origin is running, the backup continues even when this co
 			if err != nil {
 				return err
 			}
-			if c.Backup.URL == "" {
+			effective, err := studio.Effective(c)
+			if err != nil {
+				return err
+			}
+			if effective.Backup.URL == "" && c.Origin.StudioSetup {
+				return kit.Usagef("%s does not say where backups go: enter a bucket under Setup in the studio, or set backup.url", path)
+			}
+			if effective.Backup.URL == "" {
 				return kit.Usagef(`%s does not say where backups go. Add for example
 backup:
   url: s3://BUCKET/PREFIX?endpoint=https://HOST     # or a folder on another disk

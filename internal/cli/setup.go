@@ -218,5 +218,8 @@ func (s Site) keysToKeep() string {
 	if c.Backup.URL == "" {
 		backups = "Backups are off until you set backup.url (docs/one-server.md)."
 	}
+	if c.Backup.URL == "" && c.Origin.StudioSetup {
+		backups = "Under Setup in the studio, the owner turns on backups, and enters what selling needs."
+	}
 	return strings.Join(append(lines, backups), "\n")
 }

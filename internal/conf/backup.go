@@ -1,6 +1,11 @@
 package conf
 
-import "time"
+import (
+	"net"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/net/egress"
+)
 
 // Backup says where an origin's backups go. There are none without a URL.
 type Backup struct {
@@ -12,6 +17,19 @@ type Backup struct {
 	KeyFile string        `yaml:"key_file" env:"KEY_FILE"`
 	Every   time.Duration `yaml:"every" env:"EVERY"` // 0 for backups on request alone
 	Keep    time.Duration `yaml:"keep" env:"KEEP"`   // 0 for ever
+
+	// A bucket from the studio has these instead of files.
+	AccessKey string        `yaml:"-"`
+	SecretKey string        `yaml:"-"`
+	Guard     *egress.Guard `yaml:"-"`
+}
+
+// Dialer returns that of the Guard; nil without one.
+func (b Backup) Dialer() func(timeout time.Duration, encrypted bool) *net.Dialer {
+	if b.Guard == nil {
+		return nil
+	}
+	return b.Guard.Dialer
 }
 
 const minBackupEvery = time.Minute

@@ -49,7 +49,9 @@ func (c Claims) SecondAdmin() (model.Address, error) {
 // claims checks that an origin that pays for claims can reach the chains.
 func (v *validator) claims(c *Config) {
 	p := c.Origin.Claims
-	if p.KeyFile == "" {
+	// The studio may bring the chain and its limit, and then also uses the key that `streamgate setup` has made.
+	mayComeLater := c.Origin.StudioSetup
+	if p.KeyFile == "" && !mayComeLater {
 		v.require(len(p.DailyLimits) == 0, "origin.claims.key_file", "missing, want the file with the key of the account that pays, because origin.claims.daily_limits is set")
 		v.require(p.Admin == "", "origin.claims.admin", "has no effect without origin.claims.key_file")
 		return
@@ -57,7 +59,7 @@ func (v *validator) claims(c *Config) {
 	if _, err := p.SecondAdmin(); err != nil {
 		v.require(false, "origin.claims.admin", "%s", fault.Detail(err))
 	}
-	v.require(len(p.DailyLimits) > 0, "origin.claims.daily_limits", "missing, want a daily spending limit, such as [\"8453 0.01\"]")
+	v.require(len(p.DailyLimits) > 0 || mayComeLater, "origin.claims.daily_limits", "missing, want a daily spending limit, such as [\"8453 0.01\"]")
 	v.require(p.PerWallet >= 1, "origin.claims.per_wallet", "%d: want at least 1", p.PerWallet)
 	v.require(p.PerAddress >= 1, "origin.claims.per_address", "%d: want at least 1", p.PerAddress)
 	limits, err := p.Limits()
@@ -69,6 +71,6 @@ func (v *validator) claims(c *Config) {
 		for _, chain := range c.Chains {
 			reached = reached || chain.ID == id && len(chain.RPC) > 0
 		}
-		v.require(reached, "origin.claims.daily_limits", "chain %d has no rpc in chains[]: an origin that pays needs a provider", id)
+		v.require(reached || mayComeLater, "origin.claims.daily_limits", "chain %d has no rpc in chains[]: an origin that pays needs a provider", id)
 	}
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/conf/brand"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/net/egress"
 )
 
 // Config is the whole configuration of a node.
@@ -161,6 +162,8 @@ type Origin struct {
 	Claims        Claims   `yaml:"claims" envPrefix:"CLAIMS_"`
 	Mail          Mail     `yaml:"mail,omitempty" envPrefix:"MAIL_"`
 	Cards         Cards    `yaml:"cards,omitempty" envPrefix:"CARDS_"`
+	// StudioSetup lets owners enter providers, a mail server and a bucket for backups (internal/conf/studio).
+	StudioSetup bool `yaml:"studio_setup,omitempty" env:"STUDIO_SETUP"`
 	// PasskeyDomain overrides the default of Config.PasskeyDomain.
 	PasskeyDomain string `yaml:"passkey_domain,omitempty" env:"PASSKEY_DOMAIN"`
 	// TrustedProxies may name a creator's address in X-Forwarded-For.
@@ -335,7 +338,12 @@ type Chain struct {
 	MaxLogsPerSecond *float64 `yaml:"max_logs_per_second,omitempty"`
 	// Currencies are the tokens in which passes can be priced; empty for the chain's USDC.
 	Currencies []model.ListedCurrency `yaml:"currencies,omitempty"`
+
+	Guard *egress.Guard `yaml:"-"` // set if the providers come from the studio
 }
 
 // Has reports whether the node has a role.
 func (c *Config) Has(r model.Role) bool { return model.Node{Roles: c.Roles}.Has(r) }
+
+// HasStudioSetup reports whether the node is an origin that applies what owners enter in the studio.
+func (c *Config) HasStudioSetup() bool { return c.Has(model.OriginRole) && c.Origin.StudioSetup }

@@ -16,6 +16,7 @@ func paths(t reflect.Type, prefix string) []string {
 		f := t.Field(i)
 		name := prefix + strings.Split(f.Tag.Get("yaml"), ",")[0]
 		switch {
+		case name == prefix+"-": // not a setting
 		case f.Type.Kind() == reflect.Struct:
 			out = append(out, paths(f.Type, name+".")...)
 		case f.Type.Kind() == reflect.Slice && f.Type.Elem().Kind() == reflect.Struct:

@@ -6,6 +6,8 @@ import (
 	"net/mail"
 	"net/url"
 	"strconv"
+
+	"github.com/streamgate/streamgate/internal/net/egress"
 )
 
 // defaultMailLimit is what the relays of the large mailbox providers allow in a day.
@@ -19,6 +21,10 @@ type Mail struct {
 	From         string `yaml:"from,omitempty" env:"FROM"`
 	CAFile       string `yaml:"ca_file,omitempty" env:"CA_FILE"`         // for a server with a private certificate
 	DailyLimit   int    `yaml:"daily_limit,omitempty" env:"DAILY_LIMIT"` // messages; 0 for the default
+
+	// A server from the studio has these instead of files.
+	Password string        `yaml:"-"`
+	Guard    *egress.Guard `yaml:"-"`
 }
 
 // Limit returns how many messages may be sent in a day.
@@ -63,9 +69,11 @@ func (v *validator) mail(o Origin) {
 	if m == (Mail{}) {
 		return
 	}
+
+	hasPassword := m.PasswordFile != "" || m.Password != ""
 	server, err := m.ParseServer()
 	v.require(err == nil, "origin.mail.server", "%v", err)
-	v.require(err != nil || server.User == "" || m.PasswordFile != "", "origin.mail.password_file", "missing, but origin.mail.server has a user")
+	v.require(err != nil || server.User == "" || hasPassword, "origin.mail.password_file", "missing, but origin.mail.server has a user")
 	v.require(err != nil || server.User != "" || m.PasswordFile == "", "origin.mail.server", "want a user for the password, as in smtp://USER@HOST:587")
 	_, err = mail.ParseAddress(m.From)
 	v.require(err == nil, "origin.mail.from", "%q: want the sender's email address", m.From)

@@ -25,6 +25,10 @@ func fieldsOf(t reflect.Type, parent, prefix string, index []int) (out []field) 
 	for i := range t.NumField() {
 		s := t.Field(i)
 		name, _, _ := strings.Cut(s.Tag.Get("yaml"), ",")
+		if name == "-" {
+			continue
+		}
+
 		f := field{path: parent + name, parent: parent, name: name, typ: s.Type}
 		if v := s.Tag.Get("env"); v != "" {
 			f.variable = prefix + v

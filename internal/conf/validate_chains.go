@@ -23,7 +23,9 @@ func (v *validator) chains(c *Config) {
 		v.require(!seen[ch.ID], path+".id", "%d is listed twice", ch.ID)
 		seen[ch.ID] = true
 		v.chain(ch, path)
-		if c.Has(model.WatcherRole) {
+
+		leftToStudio := len(ch.RPC) == 0 && c.HasStudioSetup()
+		if c.Has(model.WatcherRole) && !leftToStudio {
 			v.providers(ch, path)
 		}
 	}

@@ -17,7 +17,7 @@ func (f facts) checkBackups() alert.Finding {
 	h := f.backups
 	if h == nil {
 		return finding(name, check.Off, "backups are off, so videos and customers would be lost with the server",
-			problem{"no destination is configured", "set backup.url and backup.key_file (docs/runbooks/restore.md)"})
+			problem{"no destination is configured", f.inStudio("enters a bucket", "set backup.url and backup.key_file (docs/runbooks/restore.md)")})
 	}
 
 	last := "there is no complete backup yet"
@@ -27,6 +27,9 @@ func (f facts) checkBackups() alert.Finding {
 	isLate := h.Last != nil && h.Every > 0 && f.now.Sub(h.Last.Ended) > lateFactor*h.Every
 
 	switch {
+	case h.Failure != "" && f.settings.Backup.Guard != nil:
+		return finding(name, check.Failing, "backups fail", problem{fmt.Sprintf("%s (%s)", h.Failure, last),
+			"repair the bucket and choose Try again now under Status in the studio, or enter new keys or another bucket under Setup"})
 	case h.Failure != "":
 		return finding(name, check.Failing, "backups fail", problem{fmt.Sprintf("%s (%s)", h.Failure, last),
 			"repair the destination, or correct the backup settings and restart the origin. " +

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/chain/chains"
+	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/check"
 	"github.com/streamgate/streamgate/origin/events/alert"
@@ -72,7 +73,7 @@ func (f facts) followsAllChains() bool {
 func (f facts) checkChain() alert.Finding {
 	if len(f.chains) == 0 {
 		return finding(check.Chain, check.Off, "no chain is set up, so there are no passes",
-			problem{"no chain is configured", "add a chain and its provider to chains[] (docs/chains.md)"})
+			problem{"no chain is configured", f.inStudio("chooses one", "add a chain and its provider to chains[] (docs/chains.md)")})
 	}
 
 	var lost []problem
@@ -121,6 +122,10 @@ func (f facts) whyLost(c chains.Chain) problem {
 		detail += " (" + strings.Join(slices.Compact(refusals), "; ") + ")"
 	}
 
+	if slices.ContainsFunc(f.settings.Chains, func(set conf.Chain) bool { return set.ID == c.ID && set.Guard != nil }) {
+		return problem{detail, "check the key and the plan at the provider. An owner can enter another key or a second provider " +
+			"under Setup in the studio"}
+	}
 	return problem{detail, "check the key and the plan at the provider. To use another key or a second provider, " +
 		"change chains[].rpc and restart the node; 'streamgate chain status' shows each provider"}
 }

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/chain/chains"
+	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/check"
 	"github.com/streamgate/streamgate/internal/model/paystatus"
@@ -46,6 +47,8 @@ type Site struct {
 	// ReadContract has a watcher read any contract.
 	ReadContract func(context.Context, model.ChainID)
 	Library      Library // the caller runs it
+	// Settings returns the effective configuration, so that remedies lead to the studio where that can help.
+	Settings func() conf.Config
 
 	Payments    func() paystatus.Report
 	RereadFunds func(context.Context)
@@ -67,6 +70,7 @@ type facts struct {
 	uptime       time.Duration
 	isCatchingUp bool // a chain was lost a moment ago
 	self         model.NodeName
+	settings     conf.Config
 	chains       []chains.Chain
 	nodes        []api.NodeFacts
 	hadEdges     bool   // an edge has joined at some time
@@ -96,10 +100,10 @@ func (s *Site) Look(ctx context.Context) []alert.Finding {
 		f.cards = new(s.Cards.Health())
 		f.hasEmptySale = slices.ContainsFunc(f.cards.Prices, s.IsGone)
 	}
-	if s.Mail != nil {
+	if s.Mail.IsOn() {
 		f.mail = new(s.Mail.Health())
 	}
-	if s.Backups != nil {
+	if s.Backups.IsOn() {
 		f.backups = new(s.Backups.Health())
 	}
 	return f.judge()
@@ -113,7 +117,7 @@ func (s *Site) clusterFacts(ctx context.Context) facts {
 
 	now := time.Now()
 	isEdge := func(n api.AdmittedNode) bool { return slices.Contains(n.Roles, model.EdgeRole) }
-	f := facts{now: now, uptime: now.Sub(s.startedAt), self: s.Self, chains: s.Chains,
+	f := facts{now: now, uptime: now.Sub(s.startedAt), self: s.Self, chains: s.Chains, settings: s.Settings(),
 		nodes: s.answers.fill(nodes, now), hadEdges: slices.ContainsFunc(s.Admitted(), isEdge)}
 
 	f.isCatchingUp = now.Sub(s.lostAt) < catchUpTime
@@ -202,6 +206,14 @@ func (f facts) pauses() map[model.ChainID]string {
 		}
 	}
 	return out
+}
+
+// inStudio returns the remedy for something that is not set up.
+func (f facts) inStudio(step, otherwise string) string {
+	if f.settings.Origin.StudioSetup {
+		return "an owner " + step + " under Setup in the studio"
+	}
+	return otherwise
 }
 
 // problem is something that is wrong, with its remedy.

@@ -17,12 +17,20 @@ func (f facts) checkMail() alert.Finding {
 	const sendTest = "send a test email under Status in the studio, or with 'streamgate alerts test'"
 	h := f.mail
 	if h == nil {
-		return finding(name, check.Off, "the site sends no email", problem{"no mail server is configured", "set origin.mail (docs/mail.md)"})
+		return finding(name, check.Off, "the site sends no email",
+			problem{"no mail server is configured", f.inStudio("enters one", "set origin.mail (docs/mail.md)")})
 	}
 
-	refusal := problem{fmt.Sprintf("%s (waiting emails: %d)", h.Problem, h.Waiting), h.Remedy + ". Waiting emails are then sent by themselves"}
+	remedy, raiseLimit := h.Remedy, "raise origin.mail.daily_limit"
+	if f.settings.Origin.Mail.Guard != nil {
+		raiseLimit = "raise the limit under Setup in the studio"
+		remedy = "Check the account and its quota at your provider; an owner can change the server, the password or the sender " +
+			"under Setup in the studio"
+	}
+
+	refusal := problem{fmt.Sprintf("%s (waiting emails: %d)", h.Problem, h.Waiting), remedy + ". Waiting emails are then sent by themselves"}
 	if h.Waiting == 0 { // nothing would show the repair
-		refusal = problem{h.Problem, h.Remedy + ". Then " + sendTest}
+		refusal = problem{h.Problem, remedy + ". Then " + sendTest}
 	}
 
 	switch {
@@ -32,7 +40,7 @@ func (f facts) checkMail() alert.Finding {
 		return finding(name, check.Failing, "emails are not being sent", refusal)
 	case h.OverLimit > 0:
 		return finding(name, check.Warning, "some emails wait until tomorrow", problem{
-			fmt.Sprintf("today's limit is reached (waiting emails: %d)", h.OverLimit), "raise origin.mail.daily_limit if your provider allows more"})
+			fmt.Sprintf("today's limit is reached (waiting emails: %d)", h.OverLimit), raiseLimit + " if your provider allows more"})
 	case h.RefusedBuyers > 0:
 		return finding(name, check.Warning, "a buyer’s email was refused", problem{
 			fmt.Sprintf("single orders whose address the server has refused within a week: %d", h.RefusedBuyers),

@@ -33,8 +33,12 @@ var needChain = []paystatus.Code{paystatus.BalanceUnknown, paystatus.BuyerWaits,
 func (f facts) checkAccount() alert.Finding {
 	const name = check.PayingAccount
 	if f.payments == nil {
+		remedy := "set origin.claims (docs/sponsoring.md)"
+		if len(f.chains) == 0 {
+			remedy = f.inStudio("chooses a chain", remedy)
+		}
 		return finding(name, check.Off, "no account pays the chain’s fees, so the studio creates no passes",
-			problem{"no paying account is configured", "set origin.claims (docs/sponsoring.md)"})
+			problem{"no paying account is configured", remedy})
 	}
 
 	var failures, warnings []problem

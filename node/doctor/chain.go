@@ -111,3 +111,13 @@ func checkMethods(ctx context.Context, client *rpc.Client, head rpc.Header, what
 	refused("eth_getLogs", err)
 	return out
 }
+
+// TryChain returns the first reason why a watcher could not use a chain's providers.
+func TryChain(ctx context.Context, c conf.Chain) error {
+	for _, f := range checkChain(ctx, c) {
+		if !f.OK {
+			return fault.New("node/doctor.TryChain", fault.Invalid, "%s", f.Says)
+		}
+	}
+	return nil
+}

@@ -11,6 +11,8 @@ import (
 	"github.com/streamgate/streamgate/edge/listener"
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/conf"
+	"github.com/streamgate/streamgate/internal/conf/studio"
+	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/net/tcptune"
 )
@@ -23,6 +25,8 @@ func Check(ctx context.Context, c conf.Config) []cli.Finding {
 	if model.OnlyTranscodes(c.Roles) {
 		return checkOutside(ctx, c)
 	}
+
+	c, unread := studio.Effective(c)
 	out := []cli.Finding{
 		checkLog(c), checkDataFolder(c.Node), checkClock(c.Cluster.TLS),
 		checkSecret("gossip key", c.Cluster.GossipKey), checkSecret("cluster secret", c.Cluster.Secret),
@@ -31,6 +35,9 @@ func Check(ctx context.Context, c conf.Config) []cli.Finding {
 		checkPort("actor port", c.Cluster.ActorAddr, false), checkPort("admin port", c.Admin.Addr, false),
 	}
 	out = append(out, checkNodeRoles(c)...)
+	if unread != nil {
+		out = append(out, bad("setup from the studio", "the node does not start until it can read this file", "%s", fault.Detail(unread)))
+	}
 
 	if c.Has(model.OriginRole) {
 		out = append(out, checkOrigin(ctx, c)...)

@@ -34,7 +34,7 @@ func checkStorage(ctx context.Context, c conf.Config, within time.Duration) []cl
 	if b := c.Backup; b.URL != "" {
 		at := conf.Content{URL: b.URL, CredentialsFile: b.CredentialsFile, CAFile: b.CAFile}
 		all.Go(func() {
-			backups = location{Content: at, use: "backup", setting: "backup", mayRetain: true}.check(ctx, within)
+			backups = location{Content: at, use: "backup", setting: "backup", mayRetain: true, entered: b}.check(ctx, within)
 		})
 	}
 	all.Wait()
@@ -44,9 +44,10 @@ func checkStorage(ctx context.Context, c conf.Config, within time.Duration) []cl
 // location is a bucket or a folder that an origin uses.
 type location struct {
 	conf.Content
-	use       string // for the names of findings
-	setting   string // the section of the configuration
-	mayRetain bool   // the origin works even if objects cannot be replaced or deleted
+	use       string      // for the names of findings
+	setting   string      // the section of the configuration
+	entered   conf.Backup // has the keys and the guard of a bucket from the studio
+	mayRetain bool        // the origin works even if objects cannot be replaced or deleted
 }
 
 func (l location) isFolder() bool { return filepath.IsAbs(l.URL) || strings.HasPrefix(l.URL, "file:") }
@@ -69,7 +70,8 @@ func (l location) check(ctx context.Context, within time.Duration) []cli.Finding
 	if l.isFolder() {
 		what = l.use + " folder"
 	}
-	r, err := objects.Probe(ctx, objects.Config{URL: l.URL, CredentialsFile: l.CredentialsFile, CAFile: l.CAFile, Env: conf.AWSVariables(), Backups: l.use == "backup"}, within)
+	r, err := objects.Probe(ctx, objects.Config{URL: l.URL, CredentialsFile: l.CredentialsFile, CAFile: l.CAFile, Env: conf.AWSVariables(),
+		AccessKey: l.entered.AccessKey, SecretKey: l.entered.SecretKey, Dialer: l.entered.Dialer(), Backups: l.use == "backup"}, within)
 	var f cli.Finding
 	switch {
 	case err != nil:
@@ -91,6 +93,8 @@ func (l location) check(ctx context.Context, within time.Duration) []cli.Finding
 // remedy says how to fix a failed probe.
 func (l location) remedy(err error) string {
 	switch kind := fault.KindOf(err); {
+	case l.entered.Guard != nil:
+		return "repair the bucket, or enter it again under Setup in the studio"
 	case l.isFolder():
 		return "give the node's user write access and free space there, or set " + l.setting + ".url to another folder"
 	case kind == fault.Forbidden:

@@ -18,7 +18,6 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/gate"
-	"github.com/streamgate/streamgate/internal/process/handover"
 	"github.com/streamgate/streamgate/node"
 	"github.com/streamgate/streamgate/web"
 )
@@ -87,7 +86,7 @@ func (r *role) serveViewers(parts server.Parts, sessions func() int) error {
 	parts.Load = load
 	plays := newTrialPlays(r.Conf, r.Kit, r.Log)
 	parts.Standing, parts.Plays = r.Trial, plays
-	if handover.Current() != nil { // players have been waiting during the restart
+	if r.IsRestart { // players have been waiting during the restart
 		s := startingEdge{r.Trial, make(chan struct{})}
 		parts.Standing = s
 		r.parts.AddService("wait for the cluster", func(ctx context.Context) error {

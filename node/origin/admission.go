@@ -26,7 +26,7 @@ func (r *role) buildAdmission() (err error) {
 	chains := ""
 	watches := r.Conf.Has(model.WatcherRole)
 	if watches || !slices.ContainsFunc(r.Conf.Chains, func(c conf.Chain) bool { return len(c.RPC) == 0 }) { // it knows the providers
-		if chains, err = admission.FormatChains(r.Conf.Chains); err != nil {
+		if chains, err = admission.FormatChains(withoutSealed(r.Conf.Chains)); err != nil {
 			return err
 		}
 	}
@@ -51,7 +51,7 @@ func (r *role) buildAdmission() (err error) {
 		}
 	}
 	r.admission, err = admission.NewService(admission.Config{Self: self, Zone: c.Zone, Chains: chains, Watches: watches,
-		SiteURL: r.Conf.Site.URL, Studio: r.StudioAddress(),
+		SealedProviders: r.sealedProviders, SiteURL: r.Conf.Site.URL, Studio: r.StudioAddress(),
 		Files: admission.Files{CA: c.TLS.CA, CAKey: c.CAKey, GossipKeys: c.GossipKey, ClusterSecrets: c.Secret,
 			AdminToken: r.Conf.Origin.AdminTokenFile, Former: admission.FormerFile(c.TLS.Cert), ZoneKey: r.Conf.DNS.KeyFile},
 		Networks: r.Conf.DNS.Networks, Authority: authority, AuditKeep: string(r.Conf.Origin.AuditKeep),
@@ -60,6 +60,27 @@ func (r *role) buildAdmission() (err error) {
 		return err
 	}
 	r.parts.AddService("admission", r.admission.Run)
+	return nil
+}
+
+// withoutSealed removes the providers that come from the studio, because the registry of nodes is not sealed.
+func withoutSealed(all []conf.Chain) []conf.Chain {
+	all = slices.Clone(all)
+	for i := range all {
+		if all[i].Guard != nil {
+			all[i].RPC = nil
+		}
+	}
+	return all
+}
+
+// sealedProviders implements admission.Config.SealedProviders.
+func (r *role) sealedProviders(id model.ChainID) []string {
+	for _, c := range r.settings.Effective().Chains {
+		if c.ID == id {
+			return c.RPC
+		}
+	}
 	return nil
 }
 

@@ -19,20 +19,24 @@ import (
 // buildBackups adds the regular backups of this origin.
 func (r *role) buildBackups() error {
 	c := r.Conf.Backup
-	if c.URL == "" {
-		r.parts.AddCheck(r.withoutBackups)
+	r.parts.AddCheck(r.withoutBackups)
+	if c.URL == "" && !r.Conf.Origin.StudioSetup {
 		return nil
 	}
-	if err := backup.CheckPlace(c); err != nil {
-		return err
+	if r.FileConf.Backup.URL != "" {
+		if err := backup.CheckPlace(c); err != nil {
+			return err
+		}
+		r.watchLifecycle("backups", conf.Content{URL: c.URL, CredentialsFile: c.CredentialsFile, CAFile: c.CAFile})
 	}
+
 	log := r.Log.Named("backup")
-	source := backup.NodeSource(r.Conf, r.Version, backup.Databases{DB: r.rows, Events: r.stream.db}, r.store, r.catalog.Title)
+	source := backup.NodeSource(r.FileConf, r.Version, backup.Databases{DB: r.rows, Events: r.stream.db}, r.store, r.catalog.Title)
 	source.Hold = r.uploads.HoldAll
 	// Only older backups have the videos that the store has lost.
 	mayPrune := func() bool { return r.history.MayDelete() && !r.checked.Library.LacksContent() }
 	s, err := backup.NewService(backup.ServiceConfig{
-		Open:   func(ctx context.Context) (*backup.Archive, error) { return backup.OpenPlace(ctx, c, true, log) },
+		Open:   r.backupOpener(c),
 		Source: source, Every: c.Every, Keep: c.Keep, MayPrune: mayPrune, Place: c.URL, State: r.rows.Bucket("backup"), Log: log,
 	}, backup.NewMetrics(r.Metrics))
 	if err != nil {
@@ -41,18 +45,31 @@ func (r *role) buildBackups() error {
 	r.parts.AddService("backups", s.Run)
 	r.parts.AddCheck(s.Check)
 	r.checked.Backups = s
-	r.watchLifecycle("backups", conf.Content{URL: c.URL, CredentialsFile: c.CredentialsFile, CAFile: c.CAFile})
 	r.parts.Backups, err = withToken(r.Conf, s)
 	return err
 }
 
-// withoutBackups warns once an origin that makes no backups has videos to lose.
-func (r *role) withoutBackups() []health.Reason {
-	if r.catalog.Empty() {
+// backupOpener returns backup.ServiceConfig.Open, which is nil without a destination.
+func (r *role) backupOpener(c conf.Backup) func(context.Context) (*backup.Archive, error) {
+	if c.URL == "" {
 		return nil
 	}
-	return []health.Reason{{Code: "backups-off", Warning: true, Says: "this origin has videos, but backups are off",
-		Fix: "Set backup.url and backup.key_file (docs/runbooks/restore.md)"}}
+	return func(ctx context.Context) (*backup.Archive, error) {
+		return backup.OpenPlace(ctx, c, true, r.Log.Named("backup"))
+	}
+}
+
+// withoutBackups warns once an origin that makes no backups has videos to lose.
+func (r *role) withoutBackups() []health.Reason {
+	if r.checked.Backups.IsOn() || r.catalog.Empty() {
+		return nil
+	}
+
+	fix := "Set backup.url and backup.key_file (docs/runbooks/restore.md)"
+	if r.Conf.Origin.StudioSetup {
+		fix = "Enter a bucket under Setup in the studio, or set backup.url (docs/runbooks/restore.md)"
+	}
+	return []health.Reason{{Code: "backups-off", Warning: true, Says: "this origin has videos, but backups are off", Fix: fix}}
 }
 
 // backupsOf answers on an origin that stands by: the one that leads makes the backups.

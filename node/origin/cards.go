@@ -15,7 +15,6 @@ import (
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/media/crypt"
 	"github.com/streamgate/streamgate/origin/shop/cards"
-	"github.com/streamgate/streamgate/origin/shop/mail"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
@@ -33,8 +32,8 @@ func newCardKeys(master []byte) (k cardKeys, err error) {
 	return k, fault.Wrap("node/origin.newCardKeys", err)
 }
 
-// buildCards builds the sales by card, unless nobody pays for passes. outbox may be nil.
-func (r *role) buildCards(outbox *mail.Outbox) (err error) {
+// buildCards builds the sales by card, unless nobody pays for passes.
+func (r *role) buildCards() (err error) {
 	if r.passes == nil {
 		return nil
 	}
@@ -43,11 +42,12 @@ func (r *role) buildCards(outbox *mail.Outbox) (err error) {
 		APIURL: o.Cards.URL(), PollInterval: o.Cards.Poll(), PublicURL: strings.TrimSuffix(o.PublicURL, "/"),
 		IsTestChain: chains.IsTest, Tell: r.stream.events.Append, Log: r.Log.Named("cards"), TokensOf: cluster{r}.tokensOf,
 		WhyPaused: r.checked.WhyPaused}
-	if outbox != nil {
-		cfg.SendLink = func(order passes.Order) error {
-			_, err := outbox.SendLinks([]passes.Order{order}, false)
-			return err
+	cfg.SendLink = func(order passes.Order) error {
+		if !r.sendsMail() {
+			return nil
 		}
+		_, err := r.outbox.SendLinks([]passes.Order{order}, false)
+		return err
 	}
 	if r.cards, err = cards.Open(cfg); err != nil {
 		return err

@@ -9,12 +9,11 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/node/checks"
 	"github.com/streamgate/streamgate/origin/events/alert"
-	"github.com/streamgate/streamgate/origin/shop/mail"
 	"github.com/streamgate/streamgate/origin/shop/mail/relay"
 )
 
-// buildChecks builds the monitor of the site's checks. outbox may be nil.
-func (r *role) buildChecks(outbox *mail.Outbox) (err error) {
+// buildChecks builds the monitor of the site's checks.
+func (r *role) buildChecks() (err error) {
 	site := &r.checked
 	site.Self, site.Chains = r.Conf.Node.Name, r.Chains
 	site.Nodes, site.Admitted = cluster{r}.Nodes, cluster{r}.Admitted
@@ -23,22 +22,25 @@ func (r *role) buildChecks(outbox *mail.Outbox) (err error) {
 	}
 	site.Cards = r.cards
 	site.IsGone = r.catalog.IsGone
-	site.Mail = outbox
+	site.Mail = r.outbox
+	site.Settings = r.settings.Effective
 
 	site.Library.Catalog, site.Library.Content = r.catalog, r.store
 	r.parts.AddService("search for videos without content", site.Library.Run)
 
-	o, look := r.Conf.Origin, r.siteLook()
+	o := r.Conf.Origin
 	cfg := alert.Config{Source: site, Rows: r.rows.Bucket("alerts"), Tell: r.stream.events.Append, Address: relay.Address,
-		SiteName:  func() string { return cmp.Or(look().Name, o.Host(), string(site.Self)) },
-		PublicURL: strings.TrimSuffix(o.PublicURL, "/"), Log: r.Log.Named("checks")}
-	if outbox != nil {
-		cfg.Mailer = checks.Mailer{Outbox: outbox}
-	}
+		SiteName: r.siteNamer(), Mailer: checks.Mailer{Outbox: r.outbox}, PublicURL: strings.TrimSuffix(o.PublicURL, "/"), Log: r.Log.Named("checks")}
 
 	if r.monitor, err = alert.Open(cfg); err != nil {
 		return err
 	}
 	r.parts.Status = r.monitor
 	return nil
+}
+
+// siteNamer returns a function that names the site in emails to its team.
+func (r *role) siteNamer() func() string {
+	look := r.siteLook()
+	return func() string { return cmp.Or(look().Name, r.Conf.Origin.Host(), string(r.Conf.Node.Name)) }
 }

@@ -7,6 +7,7 @@ import (
 
 	"go.uber.org/zap"
 
+	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/obs/health"
 	"github.com/streamgate/streamgate/internal/storage/kv"
@@ -113,5 +114,14 @@ func isEmpty(local store.Backend) error {
 	return local.Scan(nil, nil, func(_, _ []byte) (bool, error) {
 		return false, fault.At("node/origin.isEmpty", fault.Conflict, "origin.content.url",
 			"this origin has videos in its data folder, which it would not find in the bucket: remove the setting, and move them there with 'streamgate migrate'")
+	})
+}
+
+// watchLifecycle warns in the log while the lifecycle rules of a bucket keep deleted objects or delete live ones.
+func (r *role) watchLifecycle(of string, at conf.Content) {
+	r.parts.AddService("lifecycle rules of "+of, func(ctx context.Context) error {
+		objects.WatchLifecycle(ctx, objects.Config{URL: at.URL, CredentialsFile: at.CredentialsFile, CAFile: at.CAFile, Env: conf.AWSVariables(), Log: r.Log,
+			Backups: of == "backups"})
+		return nil
 	})
 }

@@ -12,18 +12,21 @@ import (
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
-// sendsMail reports whether this origin sends claim links by email. The passes must be built first.
-func (r *role) sendsMail() bool { return r.passes != nil && r.Conf.Origin.Mail.Server != "" }
+// sendsMail reports whether this origin sends claim links by email.
+func (r *role) sendsMail() bool { return r.passes != nil && r.outbox.IsOn() }
 
-// buildMail builds the outbox, or returns nil if the origin has no mail server. Without passes it only sends alerts.
-func (r *role) buildMail() (*mail.Outbox, error) {
+// buildMail builds the outbox, if the origin has a mail server or can get one. Without passes it only sends alerts.
+func (r *role) buildMail() (err error) {
 	o, look := r.Conf.Origin, r.siteLook()
-	if o.Mail.Server == "" {
-		return nil, nil
+	if o.Mail.Server == "" && !o.StudioSetup {
+		return nil
 	}
-	server, err := relay.New(o)
-	if err != nil {
-		return nil, err
+
+	var server *relay.Relay
+	if o.Mail.Server != "" {
+		if server, err = relay.New(o); err != nil {
+			return err
+		}
 	}
 
 	cfg := mail.Config{DB: r.rows, Relay: server, DailyLimit: o.Mail.Limit(),
@@ -31,17 +34,18 @@ func (r *role) buildMail() (*mail.Outbox, error) {
 		Membership: func(order passes.Order) *model.Membership { return r.cards.Membership(order) }, // they are built next
 		Brand:      func() brand.Brand { return look().Brand },
 		PublicURL:  strings.TrimSuffix(o.PublicURL, "/"), Log: r.Log.Named("mail")}
-	if r.sendsMail() {
+	if r.passes != nil {
 		cfg.Buyers = r.passes.Buyers
 	}
 	outbox, err := mail.Open(cfg)
 	if err != nil {
-		return nil, err
+		return err
 	}
 
+	r.outbox = outbox
 	r.parts.AddService("outbox of emails", outbox.Run)
-	if r.sendsMail() {
+	if r.passes != nil {
 		r.parts.AddService("reminders for members", func(ctx context.Context) error { return outbox.RunReminders(ctx, r.passes.Holders) })
 	}
-	return outbox, nil
+	return nil
 }

@@ -24,6 +24,7 @@ import (
 	"github.com/streamgate/streamgate/internal/storage/objects"
 	"github.com/streamgate/streamgate/node"
 	"github.com/streamgate/streamgate/node/checks"
+	"github.com/streamgate/streamgate/node/settings"
 	"github.com/streamgate/streamgate/origin/access/preview"
 	"github.com/streamgate/streamgate/origin/access/siteviewer"
 	"github.com/streamgate/streamgate/origin/account"
@@ -44,6 +45,7 @@ import (
 	"github.com/streamgate/streamgate/origin/media/probe"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/cards"
+	"github.com/streamgate/streamgate/origin/shop/mail"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 	"github.com/streamgate/streamgate/origin/shop/sponsor"
 	"github.com/streamgate/streamgate/origin/store"
@@ -80,6 +82,9 @@ type role struct {
 	cardKeys  cardKeys
 	cards     *cards.Service // nil like passes
 
+	outbox   *mail.Outbox // nil if neither the file nor the studio can name a mail server
+	settings *settings.Service
+
 	checked checks.Site // each part adds itself
 	monitor *alert.Monitor
 
@@ -111,6 +116,9 @@ type role struct {
 func build(ctx context.Context, b *node.Base, s *shared) (node.Parts, error) {
 	r := &role{Base: b, migration: migration{shared: s}, nodes: operate.NewClient(b.Asker), indexes: holders.NewClient(b.Asker, b.Members), gateChanges: make(chan struct{}, 1)}
 	if err := r.openStorage(ctx, s.engine); err != nil {
+		return r.parts, err
+	}
+	if err := r.buildSettings(); err != nil {
 		return r.parts, err
 	}
 	r.gossipKeys = keyring.NewRotator(b.Asker, b.Members, b.Log)

@@ -96,17 +96,17 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 	if err := r.buildPasses(labels); err != nil {
 		return err
 	}
-	outbox, err := r.buildMail()
-	if err != nil {
+	if err := r.buildMail(); err != nil {
 		return err
 	}
-	if err := r.buildCards(outbox); err != nil {
+	if err := r.buildCards(); err != nil {
 		return err
 	}
-	if err := r.buildChecks(outbox); err != nil {
+	if err := r.buildChecks(); err != nil {
 		return err
 	}
-	if !r.sendsMail() {
+	outbox := r.outbox
+	if r.passes == nil {
 		outbox = nil // it has no customers to write to
 	}
 	directory, err := r.buildCustomers(labels)
@@ -143,7 +143,7 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 			Replies: r.catalog, Uploads: r.uploads, Checks: checks, Archive: importer{archiver, r.gateChanged},
 			Inbox: inbox, Metrics: m, Gateway: ipfs, Studio: pages, Client: web.ClientPackage(), Losses: r.lossCounter(directory),
 			Passes: r.passes, Labels: labels, Shop: r.catalog, Passkeys: passkeys, Customers: directory, Viewings: r.stream.viewings,
-			Mail: outbox, Cards: r.cards, Traces: traces, Money: money, Monitor: r.monitor,
+			Mail: outbox, Cards: r.cards, Traces: traces, Money: money, Monitor: r.monitor, Setup: r.settings,
 			Downloads: r.pipeline, Excerpts: r.excerpts, Trailers: r.trailers, Fetcher: r.fetcher,
 		})
 	if err != nil {

@@ -6,6 +6,7 @@ import (
 	"github.com/streamgate/streamgate/chain/chains"
 	"github.com/streamgate/streamgate/chain/rpc"
 	"github.com/streamgate/streamgate/chain/rpc/provider"
+	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/node"
 )
@@ -17,11 +18,33 @@ type shared struct {
 	pools   map[model.ChainID]*provider.Pool
 }
 
-// Pool returns the node's pool for a chain. The first role that asks for it runs it, among its parts.
-func Pool(b *node.Base, parts *node.Parts, c chains.Chain) (*provider.Pool, error) {
-	s := node.Shared(b, func() *shared {
+func sharedOf(b *node.Base) *shared {
+	return node.Shared(b, func() *shared {
 		return &shared{rpc.NewMetrics(b.Metrics), provider.NewMetrics(b.Metrics), map[model.ChainID]*provider.Pool{}}
 	})
+}
+
+// Replacer returns a function that gives a chain's pool other providers, if the running node has such a pool. Call
+// Replacer while the roles are built.
+func Replacer(b *node.Base) func(conf.Chain) error {
+	s := sharedOf(b)
+	return func(c conf.Chain) error {
+		pool := s.pools[c.ID]
+		if pool == nil {
+			return nil
+		}
+
+		all, err := chains.Providers(c.RPC)
+		if err != nil {
+			return err
+		}
+		return pool.Replace(all)
+	}
+}
+
+// Pool returns the node's pool for a chain. The first role that asks for it runs it, among its parts.
+func Pool(b *node.Base, parts *node.Parts, c chains.Chain) (*provider.Pool, error) {
+	s := sharedOf(b)
 	if pool := s.pools[c.ID]; pool != nil {
 		return pool, nil
 	}

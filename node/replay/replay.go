@@ -16,6 +16,7 @@ import (
 	"github.com/streamgate/streamgate/chain/rpc"
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/conf"
+	"github.com/streamgate/streamgate/internal/conf/studio"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/gate"
@@ -31,6 +32,11 @@ type replayer struct {
 // CHAIN=URL, replace the providers of the configuration.
 func Open(ctx context.Context, c conf.Config, rpcs []string) (cli.Replayer, error) {
 	const op = "node/replay"
+	c, err := studio.Effective(c)
+	if err != nil {
+		return nil, err
+	}
+
 	all := map[model.ChainID]conf.Chain{}
 	for _, cc := range c.Chains {
 		all[cc.ID] = cc
@@ -43,6 +49,7 @@ func Open(ctx context.Context, c conf.Config, rpcs []string) (cli.Replayer, erro
 		}
 		cc := all[model.ChainID(n)]
 		cc.ID, cc.RPC = model.ChainID(n), []string{url}
+		cc.Guard = nil // the operator has named this one
 		all[cc.ID] = cc
 	}
 	r := &replayer{nodes: map[model.ChainID]*rpc.Client{}}

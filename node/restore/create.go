@@ -17,6 +17,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/conf"
+	"github.com/streamgate/streamgate/internal/conf/studio"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/process/chown"
 	"github.com/streamgate/streamgate/internal/textfile"
@@ -146,7 +147,11 @@ func (v Verbs) stopped(ctx context.Context, c conf.Config, watch func(cli.Backup
 	if err != nil {
 		return b, err
 	}
-	a, err := backup.OpenPlace(ctx, c.Backup, true, log)
+	effective, err := studio.Effective(c)
+	if err != nil {
+		return b, err
+	}
+	a, err := backup.OpenPlace(ctx, effective.Backup, true, log)
 	if err != nil {
 		return b, err
 	}

@@ -11,11 +11,13 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
+	"time"
 
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/conf"
+	"github.com/streamgate/streamgate/internal/conf/studio"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/process/chown"
@@ -65,7 +67,7 @@ func (v Verbs) Restore(ctx context.Context, from conf.Backup, o cli.RestoreOptio
 		}
 		return r, err
 	}
-	r = cli.Restored{Backup: cli.Backup(s.Summary()), Config: n.config, Problems: problems(missing), BackupsOff: n.conf.Backup.URL == "",
+	r = cli.Restored{Backup: cli.Backup(s.Summary()), Config: n.config, Problems: problems(missing), BackupsOff: !n.makesBackups,
 		Hold: statusOf(store.Status{Hold: n.data.history.Held()}).Hold}
 	r.Backup.Node = string(n.conf.Node.Name) // those of origins that share a database have no node
 	return r, nil
@@ -90,8 +92,9 @@ type node struct {
 	theirs map[string]bool // settings of files that variables name
 	kept   []string        // files that existed
 
-	newFolders []string // for data and content
-	newBucket  bool     // it had no content before
+	makesBackups bool
+	newFolders   []string // for data and content
+	newBucket    bool     // it had no content before
 }
 
 // created lists what an unfinished restore leaves behind.
@@ -280,6 +283,9 @@ func (n *node) finish() error {
 	if err := n.conf.Validate(); err != nil {
 		return err
 	}
+	if err := n.settleBackups(); err != nil {
+		return err
+	}
 	b, err := conf.WriteChanged(n.conf)
 	if err != nil {
 		return err
@@ -295,6 +301,26 @@ func (n *node) finish() error {
 		return nil
 	}
 	return n.handOver()
+}
+
+// settleBackups finds out whether the restored node makes backups. A copy must not write to the bucket that was entered
+// in the original's studio.
+func (n *node) settleBackups() error {
+	saved, err := studio.Read(n.conf)
+	if err != nil {
+		return err
+	}
+
+	if n.dir != "" && saved.Backups != nil {
+		saved.Backups = nil
+		saved.ChangedAt = saved.ChangedAt.Add(time.Millisecond) // newer than the copy in a shared database
+		if err := saved.Write(n.conf); err != nil {
+			return err
+		}
+	}
+
+	n.makesBackups = saved.Apply(n.conf).Backup.URL != ""
+	return nil
 }
 
 // handOver gives the files to the user that the service runs as, if there is one.

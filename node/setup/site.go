@@ -11,6 +11,7 @@ import (
 	"github.com/streamgate/streamgate/cluster/admission"
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/conf"
+	"github.com/streamgate/streamgate/internal/conf/studio"
 	"github.com/streamgate/streamgate/internal/model"
 )
 
@@ -70,10 +71,11 @@ func (f Files) SiteConfig(o cli.SetupOptions) (conf.Config, error) {
 	c.Origin.LoginDomains = slices.Clone(c.Edge.Domains)
 	c.Origin.PasskeyDomain = o.Domain
 	c.Origin.Workers = siteWorkers
+	c.Origin.StudioSetup = true
 	c.Backup.KeyFile = f.secret(backupKeyFile)
 	for _, chain := range c.Chains {
 		c.Origin.Claims.KeyFile = f.secret(conf.PayingKeyFile)
-		c.Origin.Claims.DailyLimits = append(c.Origin.Claims.DailyLimits, fmt.Sprintf("%d %s", chain.ID, dailyLimit(chain.ID)))
+		c.Origin.Claims.DailyLimits = append(c.Origin.Claims.DailyLimits, fmt.Sprintf("%d %s", chain.ID, studio.DefaultDailyLimit(chain.ID)))
 	}
 
 	c.ACME.Directory = conf.LetsEncrypt
@@ -84,20 +86,6 @@ func (f Files) SiteConfig(o cli.SetupOptions) (conf.Config, error) {
 		c.ACME.Directory = ""
 	}
 	return c, c.Validate()
-}
-
-// dailyLimit returns how many coins a new site may spend on fees. Where the coin is worth much less than ETH, the usual
-// number would not pay for a day's sales.
-func dailyLimit(chain model.ChainID) string {
-	switch chain {
-	case 137, 80002: // POL
-		return "50"
-	case 100, 10200: // xDAI
-		return "10"
-	case 43114, 43113, 31337: // AVAX, and the dev chain
-		return "1"
-	}
-	return "0.01"
 }
 
 // CheckNoSite fails if anything is left of a node whose configuration is missing.

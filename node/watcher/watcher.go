@@ -91,7 +91,7 @@ func follow(b *node.Base, parts *node.Parts) ([]*watch.Watcher, error) {
 		parts.Feeds = append(parts.Feeds, ledger.Feed{Name: ledger.ChainFeed(c.ID), Journal: journal{w.Journal()}, View: w.View, Moved: w.HeadChanged,
 			Watch: func(ctx context.Context, contracts []model.Address) error { return w.Watch(ctx, contracts...) },
 			InUse: w.InUse, Announced: w.Announced()})
-		price, err := gas.New(gas.Config{Chain: c, Dial: func(ctx context.Context, p chains.Provider) (gas.Source, error) { return pool.Dial(ctx, p) }}, b.Log, prices)
+		price, err := gas.New(gas.Config{Chain: c, Dial: func(ctx context.Context, _ chains.Provider) (gas.Source, error) { return pool.Dial(ctx) }}, b.Log, prices)
 		if err != nil {
 			return nil, err
 		}

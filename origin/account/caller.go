@@ -95,12 +95,13 @@ type Caller struct {
 	// SignedInAt is when a member's session began.
 	SignedInAt time.Time `json:"-"`
 
+	proof    proof
 	epoch    int64    // as in Maker
 	withheld []string // scopes that a restricted key may use but not pass on
 }
 
 // AdminCaller is the caller with the admin token.
-func AdminCaller() Caller { return Caller{Kind: Admin, Scopes: Scopes()} }
+func AdminCaller() Caller { return Caller{Kind: Admin, Scopes: Scopes(), proof: byAdminToken} }
 
 // May reports whether the caller may use a route with this scope. A route without a scope is only
 // for the admin token.

@@ -42,6 +42,7 @@ func (a *Accounts) Invite(ctx context.Context, by Caller, name string, role Role
 		Lineage: Lineage{Epoch: by.epoch}, ExpiresAt: by.Cap(a.cfg.Now().UTC().Truncate(time.Second).Add(life))}
 	a.mu.Lock()
 	if err = a.stillMay(by, need); err == nil {
+		e.Unvouched = !a.isConfirmed(by)
 		e, err = a.add(e)
 	}
 	a.mu.Unlock()
@@ -66,7 +67,8 @@ func (a *Accounts) Join(ctx context.Context, code string, wallet model.Wallet) (
 	if err == nil {
 		i.Ended = true // which makes room for the member
 		if i, err = a.write(i); err == nil {
-			member, err = a.add(Entry{Kind: Member, Name: i.Name, Role: i.Role, Wallet: wallet, By: i.By})
+			member, err = a.add(Entry{Kind: Member, Name: i.Name, Role: i.Role, Wallet: wallet, By: i.By,
+				Ownership: Ownership{Unvouched: i.Unvouched}})
 		}
 	}
 	a.mu.Unlock()
@@ -194,13 +196,27 @@ func (a *Accounts) changeLocked(by Caller, need Need, kind Kind, id string, do f
 			return nil, fault.New(op, fault.Conflict, "%s is the last owner: make somebody else an owner first", e.Name)
 		}
 	}
+
+	var marked []Entry
 	for i := range all {
+		wasOwner := all[i].Role == Owner
 		do(&all[i])
+
+		// Otherwise an old session could promote a member whose passkey or wallet it controls.
+		if !wasOwner && all[i].Role == Owner && !a.isConfirmed(by) {
+			all[i].Unvouched = true
+			theirs, err := a.markUnvouched(all[i].ID)
+			marked = append(marked, theirs...)
+			if err != nil {
+				return append(all[:i], marked...), err
+			}
+		}
+
 		if all[i], err = a.write(all[i]); err != nil {
-			return all[:i], err
+			return append(all[:i], marked...), err
 		}
 	}
-	return all, nil
+	return append(all, marked...), nil
 }
 
 // mayGive returns an error if the caller cannot do itself what a role may do.

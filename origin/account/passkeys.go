@@ -29,18 +29,21 @@ const (
 )
 
 // Ownership is the part of an entry that ties a passkey or a recovery link to its member. Origins of release 0.4 drop
-// it from the entries that they pass on, so it merges by itself. It never changes.
+// it from the entries that they pass on, so it merges by itself. Only Unvouched changes.
 type Ownership struct {
 	Member string `json:"member,omitempty"` // id
 	// RecoveredBy is the maker of the recovery link that created this passkey, who may have used the link themselves.
 	// A passkey that is added later inherits it from the one that signed in.
 	RecoveredBy string `json:"recovered_by,omitempty"`
+	// Unvouched marks an entry that goes back to a caller who was not confirmed (confirmation.go). It is never removed.
+	Unvouched bool `json:"unvouched,omitempty"`
 	// Credential is nil once the passkey has ended.
 	Credential *webauthn.Credential `json:"credential,omitempty"`
 }
 
 func (o Ownership) merge(other Ownership, ended bool) Ownership {
-	merged := Ownership{Member: cmp.Or(o.Member, other.Member), RecoveredBy: cmp.Or(o.RecoveredBy, other.RecoveredBy)}
+	merged := Ownership{Member: cmp.Or(o.Member, other.Member), RecoveredBy: cmp.Or(o.RecoveredBy, other.RecoveredBy),
+		Unvouched: o.Unvouched || other.Unvouched}
 	if !ended {
 		merged.Credential = cmp.Or(o.Credential, other.Credential)
 	}
@@ -141,7 +144,8 @@ func (a *Accounts) addOwnPasskey(by Caller, n NewPasskey) (Entry, error) {
 			"you have added %d passkeys, which is the limit: ask an owner for a recovery link", maxPasskeysAdded)
 	}
 	// Whoever has misused a recovery link must not outlast its passkey by adding another.
-	return a.addPasskey(Ownership{Member: by.ID, RecoveredBy: a.entries[by.Passkey].RecoveredBy}, n)
+	owner := Ownership{Member: by.ID, RecoveredBy: a.entries[by.Passkey].RecoveredBy, Unvouched: !a.isConfirmed(by)}
+	return a.addPasskey(owner, n)
 }
 
 // stillSignedIn refuses callers who are not members, or whose passkey ended during the request. It needs mu.
@@ -250,10 +254,10 @@ func (a *Accounts) joinWithPasskey(code string, n NewPasskey) (changed []Entry, 
 		return nil, err
 	}
 	changed = append(changed, link)
-	owner := Ownership{Member: link.Member, RecoveredBy: link.By}
+	owner := Ownership{Member: link.Member, RecoveredBy: link.By, Unvouched: link.Unvouched}
 	if link.Kind == Invitation {
 		member := a.unusedID()
-		owner = Ownership{Member: member}
+		owner = Ownership{Member: member, Unvouched: link.Unvouched}
 		joined, err := a.add(Entry{ID: member, Kind: Member, Name: link.Name, Role: link.Role, Wallet: placeholder(member), By: link.By})
 		if err != nil {
 			return changed, err

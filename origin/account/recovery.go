@@ -54,7 +54,7 @@ func (a *Accounts) addRecovery(by Caller, id string, keep bool, secretHash []byt
 		}
 	}
 	link, err := a.add(Entry{Kind: Recovery, Name: member.Name, Role: member.Role, SecretHash: secretHash, Origin: a.cfg.Self,
-		By: by.Actor(), Lineage: Lineage{Epoch: by.epoch}, Ownership: Ownership{Member: id},
+		By: by.Actor(), Lineage: Lineage{Epoch: by.epoch}, Ownership: Ownership{Member: id, Unvouched: !a.isConfirmed(by)},
 		ExpiresAt: by.Cap(a.cfg.Now().UTC().Truncate(time.Second).Add(recoveryLife))})
 	if err != nil {
 		return nil, err

@@ -32,17 +32,19 @@ type session struct {
 	BeganAt time.Time `json:"began_at"`
 	Until   time.Time `json:"until"`
 	Epoch   int64     `json:"maker_epoch,omitempty"` // of a login link, as in Maker
+	// Signed is true if a passkey or a wallet began the session, and not a login link.
+	Signed bool `json:"signed,omitempty"`
 }
 
-// SignIn begins a session of a member. The result is the secret for the cookie.
+// SignIn begins a session of a member whose wallet has signed. The result is the secret for the cookie.
 func (a *Accounts) SignIn(member Entry) (string, error) {
 	a.used(member)
-	return a.begin(session{Member: member.ID})
+	return a.begin(session{Member: member.ID, Signed: true})
 }
 
 // SignInWith begins a session of a passkey's member, and returns it with the secret for the cookie.
 func (a *Accounts) SignInWith(passkey Entry) (Caller, string, error) {
-	s := session{Passkey: passkey.ID, BeganAt: a.cfg.Now()}
+	s := session{Passkey: passkey.ID, BeganAt: a.cfg.Now(), Signed: true}
 	who, err := a.callerOf(s, nil)
 	if err != nil {
 		return Caller{}, "", fault.New("origin/account.SignInWith", fault.Forbidden, "the passkey has just been removed")
@@ -110,6 +112,7 @@ func (a *Accounts) callerOf(s session, token []byte) (Caller, error) {
 		}
 		who := AdminCaller()
 		who.Name = s.Name
+		who.proof = noProof // only a login link begins such a session
 		return who, nil
 	}
 	e, err := a.find(Member, s.Member)
@@ -120,6 +123,9 @@ func (a *Accounts) callerOf(s session, token []byte) (Caller, error) {
 	who := e.Caller()
 	who.Passkey = s.Passkey
 	who.SignedInAt = s.BeganAt
+	if s.Signed {
+		who.proof = bySignature
+	}
 	return who, nil
 }
 

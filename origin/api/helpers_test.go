@@ -14,6 +14,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -91,6 +92,8 @@ type origin struct {
 	viewings   *viewing.Store
 	webhooks   *webhook.Hooks
 	claims     passes.Claims
+	setup      setupCounter
+	skew       atomic.Int64 // how far the clock of the accounts is ahead
 }
 
 func open(t *testing.T, cl cluster) *origin {
@@ -108,7 +111,7 @@ func open(t *testing.T, cl cluster) *origin {
 	w.videos = &videos{cat: w.catalog, progress: make(chan model.Progress, 8)}
 	w.uploads, err = upload.New(upload.Config{Dir: t.TempDir(), Creator: api.Creator, LockWait: hang}, uploads{w.videos}, upload.NewMetrics(reg))
 	must(t, err)
-	w.accounts, err = account.Open(account.Config{Self: "origin"}, db)
+	w.accounts, err = account.Open(account.Config{Self: "origin", Now: func() time.Time { return time.Now().Add(time.Duration(w.skew.Load())) }}, db)
 	must(t, err)
 	w.secrets, err = crypt.NewKeys(db.Bucket("key"), bytes.Repeat([]byte{1}, 32))
 	must(t, err)
@@ -171,7 +174,7 @@ func (w *origin) serve(db *kv.DB, m *rest.Metrics, cl cluster) {
 		Labels: labels, Audit: w.catalog, Events: w.events, Activity: w.activity, Statistics: w.statistics,
 		Webhooks: w.webhooks, Viewers: w.viewers(), Client: []byte("a package"), Accounts: w.accounts, Wallets: signers{},
 		Passkeys: w.passkeys(), Customers: directory, Viewings: w.viewings, Traces: traces,
-		Monitor: w.monitor(db, outbox), Mail: outbox, Cards: byCard, Losses: losses, Money: w.money,
+		Setup: &w.setup, Monitor: w.monitor(db, outbox), Mail: outbox, Cards: byCard, Losses: losses, Money: w.money,
 		Replies: w.catalog, Uploads: w.uploads, Checks: w.checks(), Archive: w.archive, Inbox: w.inbox, Metrics: m})
 	must(t, err)
 	w.url = "https://" + l.Addr().String()

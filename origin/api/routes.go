@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/streamgate/streamgate/origin/account"
+	"github.com/streamgate/streamgate/origin/api/setup"
 	"github.com/streamgate/streamgate/origin/api/status"
 	"github.com/streamgate/streamgate/origin/rest"
 )
@@ -247,5 +248,6 @@ func (s *Server) accountRoutes() []rest.Route {
 		{Pattern: "POST /v1/webhooks/{webhook}:test", Scope: account.PeopleWrite, Handle: s.testWebhook, Action: "webhook.test"},
 		{Pattern: "GET /v1/webhooks/{webhook}/deliveries", Scope: account.PeopleRead, Handle: s.deliveries},
 		{Pattern: "POST /v1/webhooks/{webhook}/deliveries/{delivery}:resend", Scope: account.PeopleWrite, Handle: s.resendDelivery, Action: "webhook.resend"},
-	}, s.shop.AccountRoutes(), status.Handlers{Monitor: s.Monitor}.Routes())
+	}, s.shop.AccountRoutes(), status.Handlers{Monitor: s.Monitor}.Routes(),
+		setup.Handlers{Service: s.Setup, Accounts: s.Accounts}.Routes())
 }

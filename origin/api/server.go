@@ -20,6 +20,7 @@ import (
 	"github.com/streamgate/streamgate/origin/account/webauthn"
 	"github.com/streamgate/streamgate/origin/api/rpc"
 	"github.com/streamgate/streamgate/origin/api/schema"
+	"github.com/streamgate/streamgate/origin/api/setup"
 	"github.com/streamgate/streamgate/origin/api/shop"
 	"github.com/streamgate/streamgate/origin/events/alert"
 	"github.com/streamgate/streamgate/origin/events/viewing"
@@ -130,7 +131,7 @@ type Parts struct {
 	Customers *customers.Directory
 	Losses    *loss.Counter
 	Money     *moneygrant.Registry
-	// Mail sends claim links; nil if the operator has set no server.
+	// Mail sends claim links; nil or off without a server.
 	Mail *mail.Outbox
 	// Cards sells passes through Stripe; nil like Passes.
 	Cards    *cards.Service
@@ -138,6 +139,8 @@ type Parts struct {
 	Traces   *leaks.Service
 	// Monitor has the site's checks and alerts.
 	Monitor *alert.Monitor
+	// Setup has what owners enter in the studio.
+	Setup setup.Service
 }
 
 // complete reports whether all required parts are set, and Cards comes with Passes.
@@ -145,7 +148,7 @@ func (p Parts) complete() bool {
 	required := []any{
 		p.Videos, p.Posters, p.Captions, p.Series, p.Shop, p.Shows, p.Previews, p.Statistics,
 		p.Uploads, p.Checks, p.Archive, p.Inbox, p.Downloads, p.Excerpts, p.Trailers, p.Fetcher,
-		p.Cluster, p.Builder, p.Wallets, p.Replies,
+		p.Cluster, p.Setup, p.Builder, p.Wallets, p.Replies,
 		p.Events, p.Activity, p.Webhooks, p.Audit,
 	}
 	// A nil pointer in an interface is not nil, so the pointers are compared one by one.

@@ -30,6 +30,10 @@ func settings(t reflect.Type, path, env string) map[string]string {
 	for i := range t.NumField() {
 		f := t.Field(i)
 		name := path + strings.Split(f.Tag.Get("yaml"), ",")[0]
+		if name == path+"-" { // not a setting
+			continue
+		}
+
 		out[name] = env + f.Tag.Get("env")
 		inner, dot := f.Type, "."
 		if inner.Kind() == reflect.Slice {

@@ -28,7 +28,7 @@ for file in "${changed[@]}"; do
 		add "$(dirname "$file")"
 		add test/arch
 		# These packages are tested through the one above them.
-		[[ ! $file =~ ^(origin/api/(shop|status)|origin/shop/(cards|passes|due|quota)|internal/cli/(kit|shop|status))/ ]] || add "${BASH_REMATCH[1]%/*}"
+		[[ ! $file =~ ^(origin/api/(setup|shop|status)|origin/shop/(cards|passes|due|quota)|internal/cli/(kit|shop|status))/ ]] || add "${BASH_REMATCH[1]%/*}"
 		[ ! -e "$file" ] || go_files+=("$file")
 		;;
 	go.mod | go.sum) add . ;;

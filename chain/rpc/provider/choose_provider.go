@@ -13,7 +13,7 @@ import (
 func (p *Pool) choose(now time.Time) []*endpoint {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	ranked := slices.Clone(p.endpoints)
+	ranked := slices.Clone(p.endpoints())
 	rank := make(map[*endpoint]preference, len(ranked))
 	for _, s := range ranked {
 		rank[s] = s.preference(now)

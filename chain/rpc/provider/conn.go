@@ -60,6 +60,10 @@ func (c *Conn) Latest(ctx context.Context) (rpc.Header, error) {
 		return rpc.Header{}, fault.New("chain/rpc/provider.Latest", fault.Stale, "%s: the last %d reads failed", c.Host(), n)
 	}
 	heads, err := askAll(c, func(l member) (rpc.Header, error) {
+		if l.endpoint.removed.Load() {
+			return rpc.Header{}, l.endpoint.errRemoved()
+		}
+
 		h, err := l.Latest(rpc.WithPriority(ctx))
 		if err != nil {
 			return h, err

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/streamgate/streamgate/chain/chains"
@@ -14,11 +15,12 @@ import (
 // endpoint is the state of one provider, shared by all its connections. It is the rpc.Meter of
 // its clients, except those of a Failover. Safe for concurrent use.
 type endpoint struct {
-	index    int // in the configuration
+	index    int // unique in the pool
 	provider chains.Provider
 	chain    chains.Chain
 	metrics  *Metrics
 
+	removed     atomic.Bool   // by Pool.Replace
 	paymentTurn chan struct{} // held by the payment's call that is admitted next
 
 	mu        sync.Mutex // guards the rest
@@ -65,6 +67,10 @@ func (s *endpoint) MaxCalls() int {
 func (s *endpoint) Begin(ctx context.Context, calls int) error {
 	const op = "chain/rpc/provider.Begin"
 	now := time.Now()
+	if s.removed.Load() && !s.inUse() {
+		return s.errRemoved()
+	}
+
 	s.mu.Lock()
 	if !s.breaker.admit(now) {
 		s.mu.Unlock()
@@ -127,7 +133,9 @@ func (s *endpoint) record(o, forBreaker Outcome, err error) {
 	if o != Abandoned {
 		s.overRate = o == Limited
 	}
-	s.metrics.state.WithLabelValues(label(s.chain.ID), s.provider.Host()).Set(float64(s.breaker.state))
+	if !s.removed.Load() {
+		s.metrics.state.WithLabelValues(label(s.chain.ID), s.provider.Host()).Set(float64(s.breaker.state))
+	}
 	if o != Answered && o != Declined && o != Abandoned {
 		s.fail(now, o, err)
 	}

@@ -41,7 +41,7 @@ type Failover struct {
 // Failover returns a new Failover. Close it when done.
 func (p *Pool) Failover() *Failover {
 	return &Failover{pool: p, slots: make(chan struct{}, maxUses), clients: map[*endpoint]Client{},
-		current: p.endpoints[0], since: time.Now()}
+		current: p.endpoints()[0], since: time.Now()}
 }
 
 // Do calls use with one provider after another, until it returns nil. So use must return nil for an error that
@@ -119,9 +119,12 @@ func (f *Failover) client(ctx context.Context, s *endpoint) (Client, error) {
 func (f *Failover) ranked(now time.Time) []*endpoint {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	all := f.pool.endpoints
+	closeRemoved(f.clients)
+
+	all := f.pool.endpoints()
+	first := max(0, slices.Index(all, f.current))
 	var good, doubtful, paused []*endpoint
-	for _, s := range slices.Concat(all[f.current.index:], all[:f.current.index]) {
+	for _, s := range slices.Concat(all[first:], all[:first]) {
 		rank := s.preference(now)
 		_, lagging := s.isLagging()
 		switch {
@@ -155,7 +158,8 @@ func (f *Failover) stayAt(s *endpoint) {
 // Next moves on to the next provider. Call it if the current one answers but does not do its job.
 func (f *Failover) Next() {
 	f.mu.Lock()
-	next := f.pool.endpoints[(f.current.index+1)%len(f.pool.endpoints)]
+	all := f.pool.endpoints()
+	next := all[(slices.Index(all, f.current)+1)%len(all)]
 	f.mu.Unlock()
 	f.stayAt(next)
 }

@@ -38,3 +38,10 @@ func NewMetrics(reg prometheus.Registerer) *Metrics {
 }
 
 func label(c model.ChainID) string { return strconv.FormatUint(uint64(c), 10) }
+
+// forget removes the gauges of a provider, so that its last state raises no alert.
+func (m *Metrics) forget(chain model.ChainID, host string) {
+	for _, gauge := range []*prometheus.GaugeVec{m.state, m.behind, m.used} {
+		gauge.DeleteLabelValues(label(chain), host)
+	}
+}

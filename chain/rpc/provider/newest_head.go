@@ -14,7 +14,7 @@ const headLifetime = 5 * time.Second
 func (c *Conn) Newest() uint64 {
 	now := time.Now()
 	best, old := uint64(0), false
-	for _, s := range c.pool.endpoints {
+	for _, s := range c.pool.endpoints() {
 		head, ok := s.recentHead(now)
 		if ok {
 			best = max(best, head)
@@ -39,7 +39,7 @@ func (s *endpoint) namedHeadSince(after time.Time) bool {
 
 // pollIdle asks the providers without a connection for their heads.
 func (p *Pool) pollIdle(ctx context.Context, clients map[*endpoint]Client) {
-	for _, s := range p.endpoints {
+	for _, s := range p.endpoints() {
 		if !s.inUse() {
 			p.probe(ctx, s, clients)
 		}

@@ -84,7 +84,7 @@ func TestFloodOfPaymentsNeitherDelaysNorCostsTheWatcherACall(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				p := poolWithBudget(t, 1, model.CallBudget{PerSecond: 25})
-				s, limit := p.endpoints[0], rate.NewLimiter(25, 25)
+				s, limit := p.endpoints()[0], rate.NewLimiter(25, 25)
 				stop := flood(t, paymentMeter{p.Pool, s}, limit)
 				for range time.Minute / tc.every {
 					time.Sleep(tc.every)
@@ -105,7 +105,7 @@ func TestFloodOfPaymentsNeitherDelaysNorCostsTheWatcherACall(t *testing.T) {
 func TestPaymentThatGetsNoTurnSaysWhyAndDoesNotCount(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := poolWithBudget(t, 1, model.CallBudget{PerSecond: 1})
-		if err := p.endpoints[0].Begin(rpc.WithPriority(t.Context()), minBurst); err != nil {
+		if err := p.endpoints()[0].Begin(rpc.WithPriority(t.Context()), minBurst); err != nil {
 			t.Fatal(err)
 		}
 		ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
@@ -178,7 +178,7 @@ func TestPaymentsWithoutABudgetSlowDownAfterARefusal(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				p := newFakePool(t, 1, nil)
-				m := paymentMeter{p.Pool, p.endpoints[0]}
+				m := paymentMeter{p.Pool, p.endpoints()[0]}
 				if m.MaxCalls() != 0 {
 					t.Error("payments are limited before a refusal")
 				}

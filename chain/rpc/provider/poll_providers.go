@@ -41,7 +41,9 @@ func (p *Pool) Run(ctx context.Context) error {
 			continue
 		case <-tick.C:
 		}
-		for _, s := range p.endpoints {
+
+		closeRemoved(clients)
+		for _, s := range p.endpoints() {
 			if !s.inUse() {
 				s.force(time.Now()) // nobody else would notice that a key or a quota has been repaired
 			}
@@ -97,13 +99,13 @@ func (s *endpoint) inUse() bool {
 // old, but all working providers have advanced equally since.
 func (p *Pool) compare(now time.Time) {
 	best := uint64(0)
-	for _, s := range p.endpoints {
+	for _, s := range p.endpoints() {
 		if head, ok := s.recentHead(now); ok {
 			best = max(best, head)
 		}
 	}
 	most := max(uint64(lagBlocks), uint64(lagTime/max(p.chain.BlockTime, time.Millisecond)))
-	for _, s := range p.endpoints {
+	for _, s := range p.endpoints() {
 		if behind := s.updateLag(best, most, now); behind > most {
 			p.log.Info("provider lags", zap.String("peer", s.provider.Host()), zap.Uint64("blocks", behind))
 		}

@@ -51,15 +51,17 @@ func Dialer(c chains.Chain, m *rpc.Metrics) func(ctx context.Context, p chains.P
 // Pool is the providers of one chain. Call Run once; the other methods are safe for concurrent
 // use.
 type Pool struct {
-	cfg       Config
-	chain     chains.Chain
-	log       *zap.Logger
-	metrics   *Metrics
-	endpoints []*endpoint
-	pollNow   chan struct{} // holds a token when all heads are wanted
-	watched   atomic.Bool   // whether a watcher has asked for a connection
+	cfg     Config
+	chain   chains.Chain
+	log     *zap.Logger
+	metrics *Metrics
+	current atomic.Pointer[[]*endpoint] // see endpoints
+	pollNow chan struct{}               // holds a token when all heads are wanted
+	dials   atomic.Uint64               // calls of Dial
+	watched atomic.Bool                 // whether a watcher has asked for a connection
 
 	mu          sync.Mutex // guards the rest
+	lastIndex   int        // of an endpoint
 	disagreedAt map[[2]*endpoint]time.Time
 	final       rpc.Header // newest finalized block, zero while unknown
 }
@@ -72,23 +74,15 @@ func New(cfg Config, log *zap.Logger, m *Metrics) (*Pool, error) {
 	}
 	p := &Pool{cfg: cfg, chain: cfg.Chain, log: log.Named("provider").With(zap.Uint64("chain", uint64(cfg.Chain.ID))),
 		metrics: m, pollNow: make(chan struct{}, 1), disagreedAt: map[[2]*endpoint]time.Time{}}
-	for i, prov := range cfg.Chain.Providers {
-		b := cfg.Chain.Budget(prov)
-		p.endpoints = append(p.endpoints, &endpoint{index: i, provider: prov, chain: cfg.Chain, metrics: m,
-			budget: newBudget(b), ranges: ranges{limit: b.LogRange},
-			pace: pace{usual: paymentShare * b.PerSecond}, paymentTurn: make(chan struct{}, 1)})
-	}
-	return p, nil
+	p.current.Store(new([]*endpoint))
+	return p, p.Replace(cfg.Chain.Providers)
 }
 
-// Dial connects to one of the providers, subject to its budget and breaker.
-func (p *Pool) Dial(ctx context.Context, prov chains.Provider) (Client, error) {
-	for _, s := range p.endpoints {
-		if s.provider == prov {
-			return p.cfg.Dial(ctx, prov, s)
-		}
-	}
-	return nil, fault.New("chain/rpc/provider.Dial", fault.NotFound, "%s is not a provider of %v", prov.Host(), p.chain)
+// Dial connects to the providers in turn, subject to their budgets and breakers.
+func (p *Pool) Dial(ctx context.Context) (Client, error) {
+	all := p.endpoints()
+	s := all[(p.dials.Add(1)-1)%uint64(len(all))]
+	return p.cfg.Dial(ctx, s.provider, s)
 }
 
 // Connect connects to the best provider, or to two of them if the chain has a quorum. Close the

@@ -20,7 +20,7 @@ func TestProviderWithAnExhaustedQuotaIsPausedForMinutes(t *testing.T) {
 	}))
 	defer s.Close()
 	p := newFakePool(t, 1, nil)
-	spent := p.endpoints[0]
+	spent := p.endpoints()[0]
 	c, err := chains.New(chains.Config{ID: 1, RPC: []string{s.URL}})
 	if err != nil {
 		t.Fatal(err)

@@ -11,8 +11,8 @@ import (
 // Status returns the state of each provider, in the order of the configuration.
 func (p *Pool) Status() []model.ProviderStatus {
 	now := time.Now()
-	out := make([]model.ProviderStatus, 0, len(p.endpoints))
-	for _, s := range p.endpoints {
+	out := make([]model.ProviderStatus, 0, len(p.endpoints()))
+	for _, s := range p.endpoints() {
 		out = append(out, s.status(now))
 	}
 	return out
@@ -55,7 +55,7 @@ func (p *Pool) Check() []health.Reason {
 	soon := func(code, mend, format string, args ...any) {
 		out = append(out, health.Reason{Code: code, Says: fmt.Sprintf(format, args...), Fix: mend, Warning: true})
 	}
-	for _, s := range p.endpoints {
+	for _, s := range p.endpoints() {
 		st := s.status(time.Now())
 		out = append(out, s.failureReasons()...)
 		if st.PerDay > 0 && float64(st.Today) >= budgetWarning*float64(st.PerDay) {
@@ -82,6 +82,10 @@ func (s *endpoint) failureReasons() []health.Reason {
 	defer s.mu.Unlock()
 
 	warn := func(code, problem, cause, fix string) []health.Reason {
+		if s.chain.Guard != nil { // an owner has entered the provider
+			fix = "Check the key and the plan at the provider, or replace it under Setup in the studio"
+		}
+
 		says := fmt.Sprintf("provider %s of %v %s: %q", s.provider.Host(), s.chain, problem, cause)
 		return []health.Reason{{Code: code, Says: says, Fix: fix, Warning: true}}
 	}

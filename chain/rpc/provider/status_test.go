@@ -118,7 +118,7 @@ func TestRefusingProviderFailsUntilACallSucceeds(t *testing.T) {
 				expectWarning(t, p, code, words)
 
 				// Neither the chain's id nor errors of single calls show that the provider works.
-				p.endpoints[0].force(time.Now())
+				p.endpoints()[0].force(time.Now())
 				_, _ = c.Read(t.Context(), []rpc.Call{{Block: model.Hash{1}, To: model.Address{1}}})
 				if _, err := p.Connect(t.Context()); err == nil {
 					t.Fatal("connected")
@@ -181,7 +181,7 @@ func TestRepairOfAStandbyIsNoticedAtTheNextProbe(t *testing.T) {
 	for _, o := range []Outcome{KeyRefused, Exhausted} {
 		synctest.Test(t, func(t *testing.T) {
 			p := newFakePool(t, 2, nil)
-			p.endpoints[0].record(o, o, errors.New("pay first"))
+			p.endpoints()[0].record(o, o, errors.New("pay first"))
 			if host := p.connect(t).Host(); host != "p1" {
 				t.Fatalf("connected to %s", host)
 			}

@@ -3,9 +3,11 @@ package egress
 
 import (
 	"context"
+	"net"
 	"net/netip"
 	"slices"
 	"syscall"
+	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
 )
@@ -58,4 +60,15 @@ func (g Guard) Control(_ context.Context, _, address string, _ syscall.RawConn) 
 		return fault.As("internal/net/egress.Control", fault.Forbidden, err)
 	}
 	return g.Check(to.Addr())
+}
+
+// Dialer returns a dialer that heeds the guard. A nil guard admits every address.
+func (g *Guard) Dialer(timeout time.Duration, encrypted bool) *net.Dialer {
+	if g == nil {
+		return &net.Dialer{Timeout: timeout}
+	}
+
+	guard := *g
+	guard.Unencrypted = !encrypted
+	return &net.Dialer{Timeout: timeout, ControlContext: guard.Control}
 }

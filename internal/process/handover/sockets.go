@@ -50,21 +50,22 @@ func open[S interface{ Close() error }](name string, lc net.ListenConfig, networ
 	return s, nil
 }
 
-// TakeSocket returns the socket that the parent holds for a name and an address, nil if there is none. The
+// TakeSocket returns the socket that the parent, or else Hold, has for a name and an address, nil if there is none. The
 // caller closes it.
 func TakeSocket(name, addr string) (*os.File, error) {
 	l := Current()
 	if l == nil {
-		return nil, nil
+		return own.take(socketKey{name, addr}), nil
 	}
 	a, err := l.ask(context.Background(), Message{Kind: Take, Name: name, Addr: addr}, nil) // ends with the parent
 	return a.socket, err
 }
 
-// KeepSocket lets the parent, if there is one, hold a socket. Call it at every start of the node.
+// KeepSocket lets the parent, or else Hold, keep a socket. Call it at every start of the node.
 func KeepSocket(name, addr string, socket syscall.Conn) error {
 	l := Current()
 	if l == nil {
+		own.keep(socketKey{name, addr}, socket)
 		return nil
 	}
 	_, err := l.ask(context.Background(), Message{Kind: Keep, Name: name, Addr: addr}, socket) // ends with the parent

@@ -54,6 +54,11 @@ func openBucket(at location, cfg Config) (Store, error) {
 		MaxIdleConnsPerHost:   16,
 		DisableCompression:    true, // sizes and ranges are those of the stored bytes
 	}
+	if cfg.Dialer != nil {
+		transport.DialContext = cfg.Dialer(connectTimeout, at.secure).DialContext
+		transport.Proxy = nil // it would hide the address
+	}
+
 	issuer := transport.Clone() // of temporary credentials, which can have a public certificate or the bucket's CA
 	if cfg.CAFile != "" {
 		pem, err := os.ReadFile(cfg.CAFile)

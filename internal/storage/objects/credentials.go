@@ -30,6 +30,10 @@ const (
 // The transport becomes that of the source.
 func credentialsFor(at location, cfg Config, transport *http.Transport) (credentials.Provider, string, error) {
 	const op = "internal/storage/objects.Open"
+	if cfg.AccessKey != "" {
+		keys := credentials.Value{AccessKeyID: cfg.AccessKey, SecretAccessKey: cfg.SecretKey, SignerType: credentials.SignatureV4}
+		return &credentials.Static{Value: keys}, "the studio", nil
+	}
 	if cfg.CredentialsFile != "" {
 		file := &credentialsFile{credentials.FileAWSCredentials{Filename: cfg.CredentialsFile}}
 		if _, err := file.Retrieve(); err != nil {

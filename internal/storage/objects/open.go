@@ -2,6 +2,7 @@ package objects
 
 import (
 	"cmp"
+	"net"
 	"net/url"
 	"path/filepath"
 	"strings"
@@ -26,6 +27,10 @@ type Config struct {
 	// CredentialsFile has the access key in the format of ~/.aws/credentials. If it is empty, the
 	// variables AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN are used.
 	CredentialsFile string
+	// AccessKey and SecretKey, if they are set, take the place of all other credentials.
+	AccessKey, SecretKey string
+	// Dialer, if it is set, makes all connections to a bucket's server, so that it can refuse addresses.
+	Dialer func(timeout time.Duration, encrypted bool) *net.Dialer
 	// Env is the result of conf.AWSVariables. Without an access key, it names the source of temporary credentials.
 	Env      map[string]string
 	CAFile   string        // PEM, for a server with a private certificate

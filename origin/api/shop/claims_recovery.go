@@ -12,7 +12,7 @@ import (
 )
 
 func (s *Handlers) offersRecovery() error {
-	if s.Mail == nil {
+	if !s.Mail.IsOn() {
 		return fault.New("origin/api/shop.offersRecovery", fault.NotFound, "this origin sends no email: ask whoever gave you the pass")
 	}
 	return nil

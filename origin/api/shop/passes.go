@@ -60,7 +60,7 @@ func (s *Handlers) getPass(w http.ResponseWriter, _ *http.Request, ref model.Tok
 	if s.isOwn(ref) {
 		c, _ := s.Passes.Collections.Get(ref.Contract) // collections are never removed
 		out["collection"] = s.collectionOf(c)
-		out["sends_mail"] = s.Mail != nil
+		out["sends_mail"] = s.Mail.IsOn()
 	}
 	return rest.Send(w, http.StatusOK, out)
 }

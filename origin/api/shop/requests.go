@@ -114,7 +114,8 @@ func refOf(c passes.Collection) model.TokenRef {
 func (s *Handlers) whoPays() error {
 	if s.Passes == nil {
 		return fault.New("origin/api/shop.whoPays", fault.Conflict,
-			"passes are not sponsored here: the operator must set origin.claims.key_file and origin.claims.daily_limits. "+
+			"passes are not sponsored here: an owner must choose a chain under Setup in the studio, or "+
+				"the operator must set origin.claims.key_file and origin.claims.daily_limits. "+
 				"You can also make passes with a key of your own: streamgate contract deploy access-pass")
 	}
 	return nil

@@ -41,7 +41,7 @@ func (s *Handlers) getSitePasskeys(w http.ResponseWriter, r *http.Request) error
 		}
 	}
 
-	out := sitePasskeys{Customers: len(current), WithoutEmail: len(current) - len(reachable), Stranded: len(stranded), SendsMail: s.Mail != nil}
+	out := sitePasskeys{Customers: len(current), WithoutEmail: len(current) - len(reachable), Stranded: len(stranded), SendsMail: s.Mail.IsOn()}
 	out.Domain, _ = s.Cluster.PasskeyDomain()
 	for _, member := range s.Accounts.List(account.Member) {
 		if member.OwnWallet().IsZero() {
@@ -94,7 +94,7 @@ func (s *Handlers) listStranded(w http.ResponseWriter, r *http.Request) error {
 	for i, p := range page {
 		orders[i] = strandedOrder{Contract: evm.Checksum(p.Contract), Token: p.Token, ID: p.ID, Name: p.Name, Email: p.Email,
 			Domain: p.StrandedAt, Reachable: isReachable(p)}
-		if s.Mail != nil && isReachable(p) {
+		if s.Mail.IsOn() && isReachable(p) {
 			orders[i].Status = s.Mail.MovedStatus(p.Email)
 		}
 	}

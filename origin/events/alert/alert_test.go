@@ -139,6 +139,8 @@ func (s *site) tell(_ context.Context, events ...model.Event) (err error) {
 
 type outbox struct{ *site }
 
+func (outbox) IsOn() bool { return true }
+
 func (o outbox) Send(id, to, subject, text string) (err error) {
 	o.change(func() {
 		if o.diskFull {

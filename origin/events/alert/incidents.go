@@ -136,7 +136,7 @@ func (m *Monitor) announceFailure(ctx context.Context, i *incident) error {
 	}
 
 	unaware := slices.DeleteFunc(m.addresses(), func(address string) bool { return slices.Contains(i.Mailed, address) })
-	if m.cfg.Mailer == nil || len(unaware) == 0 {
+	if !m.sendsMail() || len(unaware) == 0 {
 		return notTold
 	}
 
@@ -151,7 +151,7 @@ func (m *Monitor) announceRecovery(ctx context.Context, i *incident) error {
 	if err := m.tell(ctx, i, model.CheckRecovered, *i.Outcome, i.EndedAt); err != nil {
 		return err
 	}
-	if m.cfg.Mailer == nil {
+	if !m.sendsMail() {
 		return nil
 	}
 	return m.mail(i.key(model.CheckRecovered), m.recoveryLetter(i), m.addresses())

@@ -25,6 +25,8 @@ const (
 
 // Mailer queues emails durably.
 type Mailer interface {
+	// IsOn reports whether there is a mail server.
+	IsOn() bool
 	// Send ignores an id that it has seen.
 	Send(id, to, subject, text string) error
 	// Status returns what became of an email; false if it is unknown. The Address is not set.
@@ -45,8 +47,10 @@ func (m *Monitor) Recipients() check.Recipients {
 	return m.recipients()
 }
 
+func (m *Monitor) sendsMail() bool { return m.cfg.Mailer != nil && m.cfg.Mailer.IsOn() }
+
 func (m *Monitor) recipients() check.Recipients {
-	out := check.Recipients{Addresses: m.addresses(), SendsMail: m.cfg.Mailer != nil, LastEmails: []check.Email{}}
+	out := check.Recipients{Addresses: m.addresses(), SendsMail: m.sendsMail(), LastEmails: []check.Email{}}
 	if !out.SendsMail {
 		return out
 	}
@@ -127,7 +131,7 @@ func (m *Monitor) SendTest() (check.Recipients, error) {
 
 	m.tests = slices.DeleteFunc(m.tests, func(at time.Time) bool { return time.Since(at) >= testWindow })
 	switch {
-	case m.cfg.Mailer == nil:
+	case !m.sendsMail():
 		return check.Recipients{}, fault.New(op, fault.Conflict, "this origin sends no email: %s", setUpMail)
 	case len(m.state.Recipients) == 0:
 		return check.Recipients{}, fault.New(op, fault.Conflict, "no address gets alerts: %s", enterAddress)
@@ -161,7 +165,7 @@ func (m *Monitor) mail(key string, l letter, to []string) error {
 }
 
 const (
-	setUpMail    = "set origin.mail (docs/mail.md)"
+	setUpMail    = "set up email in the studio, or set origin.mail (docs/mail.md)"
 	enterAddress = "enter one under Status in the studio, or run 'streamgate alerts set ADDRESS'"
 )
 

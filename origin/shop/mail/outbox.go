@@ -114,11 +114,13 @@ func newEntry(k kind, order passes.OrderRef, now time.Time) entry {
 	return entry{Kind: k, Order: order, Status: Status{State: Waiting, At: now}, MessageID: strings.ToLower(rand.Text())}
 }
 
-// Config configures an Outbox. All fields but Now are required.
+// Config configures an Outbox. All fields but Now and Relay are required.
 type Config struct {
-	DB         *kv.DB
+	DB *kv.DB
+	// Relay and DailyLimit hold until UseRelay changes them. Outbox.mu guards them.
 	Relay      *relay.Relay
 	DailyLimit int
+
 	// Buyers is zero at an origin without passes. Its outbox sends only notices, and needs no PublicURL.
 	Buyers passes.Buyers
 	// Backs reports whether the maker of an unused link still backs it.
@@ -157,7 +159,7 @@ type Outbox struct {
 func Open(cfg Config) (*Outbox, error) {
 	const op = "origin/shop/mail.Open"
 	hasOrders := cfg.Buyers != (passes.Buyers{})
-	if cfg.DB == nil || cfg.Relay == nil || cfg.DailyLimit <= 0 || cfg.Backs == nil || cfg.Brand == nil ||
+	if cfg.DB == nil || cfg.DailyLimit <= 0 || cfg.Backs == nil || cfg.Brand == nil ||
 		cfg.Membership == nil || (hasOrders && cfg.PublicURL == "") || cfg.Log == nil {
 		return nil, fault.New(op, fault.Invalid, "a field of Config is missing")
 	}
@@ -265,6 +267,8 @@ func refOf(order passes.Order) passes.OrderRef {
 func (o *Outbox) explain(e entry) *Status {
 	switch {
 	case e.State != Waiting:
+	case o.cfg.Relay == nil:
+		e.Detail = "email is turned off"
 	case !o.fits(e, *o.today()):
 		e.Detail = fmt.Sprintf("the operator's limit of %d emails a day is reached", o.cfg.DailyLimit)
 	case o.isPaused():

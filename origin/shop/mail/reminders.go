@@ -41,6 +41,10 @@ func (o *Outbox) RunReminders(ctx context.Context, of Endings) error {
 
 // Remind writes to the holders of passes that end soon and do not renew themselves, once for each end.
 func (o *Outbox) Remind(ctx context.Context, of Endings) error {
+	if !o.IsOn() {
+		return nil
+	}
+
 	endings, unread := of.Endings(ctx, remindWithin, shortestMembership)
 	endings = slices.DeleteFunc(endings, func(e passes.Ending) bool {
 		order, found := o.cfg.Buyers.Purchase(e.Order)

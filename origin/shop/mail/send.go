@@ -36,6 +36,9 @@ func (o *Outbox) tasks(yield func(due.Task[entryKey]) bool) {
 	defer o.mu.Unlock()
 
 	o.forgetNotices()
+	if o.cfg.Relay == nil {
+		return
+	}
 
 	all := o.byUrgency()
 	batchSize := perConnection
@@ -113,6 +116,11 @@ func (o *Outbox) sendBatch(ctx context.Context, batch []entryKey) []due.Result {
 
 // send gives some messages to the server, and stops if that pauses the outbox. It fails if the database does.
 func (o *Outbox) send(ctx context.Context, batch []entryKey) error {
+	server := o.relay()
+	if server == nil {
+		return nil
+	}
+
 	var conn *relay.Connection
 	hangUp := func() {
 		if conn != nil {
@@ -126,7 +134,11 @@ func (o *Outbox) send(ctx context.Context, batch []entryKey) error {
 		o.mu.Lock()
 		e := o.entries[key]
 		isProbe := o.isPaused()
+		isReplaced := o.cfg.Relay != server
 		o.mu.Unlock()
+		if isReplaced {
+			return nil
+		}
 		if e.State != Waiting { // it has expired
 			continue
 		}
@@ -141,7 +153,10 @@ func (o *Outbox) send(ctx context.Context, batch []entryKey) error {
 
 		if conn == nil {
 			var err error
-			if conn, err = o.cfg.Relay.Connect(ctx); err != nil {
+			if conn, err = server.Connect(ctx); err != nil {
+				if o.relay() != server { // its failure must not pause the new one
+					return nil
+				}
 				return o.recordNoConnection(ctx, err)
 			}
 		}

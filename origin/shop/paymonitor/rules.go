@@ -24,7 +24,7 @@ const (
 	maxWait, maxBudgetWait = time.Hour, 25 * time.Hour
 )
 
-const raiseLimit = "raise origin.claims.daily_limits, and restart the origin"
+const raiseLimit = "raise the daily limit under Setup in the studio; or raise origin.claims.daily_limits, and restart the origin"
 
 // Rules decide what people are warned of. The API, the studio, the log and doctor all show these warnings, and
 // deploy/monitoring/alerts.yaml has the same thresholds. They read no chain and no clock.

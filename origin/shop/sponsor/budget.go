@@ -42,9 +42,22 @@ type daySums struct {
 }
 
 func (l *Ledger) sumsOf(chain model.ChainID, day string) daySums {
-	key, limit := day+"/"+strconv.FormatUint(uint64(chain), 10), l.cfg.Daily[chain]
+	key := day + "/" + strconv.FormatUint(uint64(chain), 10)
+	limit := (*l.daily.Load())[chain]
 	return daySums{all: sum{key, limit}, claims: sum{key + "/claims", percent(limit, claimsPct)},
 		free: sum{key + "/free", percent(limit, freePct)}, unlimited: sum{key: key + "/unlimited"}}
+}
+
+// SetDaily replaces the budgets, as in LedgerConfig.Daily. What was spent today still counts.
+func (l *Ledger) SetDaily(daily map[model.ChainID]*big.Int) error {
+	for chain := range l.cfg.Chains {
+		if most := daily[chain]; most == nil || most.Sign() <= 0 {
+			return fault.New("origin/shop/sponsor.SetDaily", fault.Invalid, "chain %d has no daily limit", chain)
+		}
+	}
+
+	l.daily.Store(&daily)
+	return nil
 }
 
 func percent(of *big.Int, pct int64) *big.Int {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"math/big"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"go.uber.org/zap"
@@ -33,6 +34,7 @@ type LedgerConfig struct {
 // another nonce. Safe for concurrent use.
 type Ledger struct {
 	cfg     LedgerConfig
+	daily   atomic.Pointer[map[model.ChainID]*big.Int]
 	undone  func(key string) error
 	booking sync.Mutex // held while sums are read and written
 
@@ -60,14 +62,13 @@ type Job struct {
 // NewLedger reads the open payments, and hands them to their senders. The caller must run the Ledger.
 func NewLedger(cfg LedgerConfig) (*Ledger, error) {
 	const op = "origin/shop/sponsor.NewLedger"
-	for chain := range cfg.Chains {
-		if most := cfg.Daily[chain]; most == nil || most.Sign() <= 0 {
-			return nil, fault.New(op, fault.Invalid, "chain %d has no daily limit", chain)
-		}
-	}
 	cfg.Log = cfg.Log.Named("sponsor")
 	l := &Ledger{cfg: cfg, undone: func(string) error { return nil }, open: map[string]*entry{},
 		batches: map[string]map[string]bool{}, promised: map[model.ChainID]*big.Int{}}
+	if err := l.SetDaily(cfg.Daily); err != nil {
+		return nil, err
+	}
+
 	err := cfg.Store.Scan([]byte(recordPrefix), nil, func(key, value []byte) (bool, error) {
 		r, err := decode(value)
 		if err == nil && cfg.Chains[r.Chain] != nil { // the operator may have stopped paying on its chain

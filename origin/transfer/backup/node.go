@@ -49,6 +49,12 @@ func isEvent(bucket string) bool {
 	return slices.ContainsFunc([]string{"event", "statistics", "webhook"}, func(name string) bool { return bucket == name || strings.HasPrefix(bucket, name+"_") })
 }
 
+// Location returns how to reach the backups that a configuration names.
+func Location(c conf.Backup, log *zap.Logger) objects.Config {
+	return objects.Config{URL: c.URL, CredentialsFile: c.CredentialsFile, CAFile: c.CAFile, Env: conf.AWSVariables(),
+		AccessKey: c.AccessKey, SecretKey: c.SecretKey, Dialer: c.Dialer(), Backups: true, Log: log}
+}
+
 // OpenPlace opens the archive that a configuration names. With create it makes a new one if there is none.
 func OpenPlace(ctx context.Context, c conf.Backup, create bool, log *zap.Logger) (*Archive, error) {
 	const op = "origin/transfer/backup.OpenPlace"
@@ -59,7 +65,7 @@ func OpenPlace(ctx context.Context, c conf.Backup, create bool, log *zap.Logger)
 	if err := CheckKey(key); err != nil {
 		return nil, fault.New(op, fault.Invalid, "%s: %s", c.KeyFile, fault.Detail(err))
 	}
-	target, err := objects.Open(objects.Config{URL: c.URL, CredentialsFile: c.CredentialsFile, CAFile: c.CAFile, Env: conf.AWSVariables(), Log: log})
+	target, err := objects.Open(Location(c, log))
 	if err != nil {
 		return nil, fault.Wrap(op, err)
 	}

@@ -28,8 +28,10 @@ type ServiceConfig struct {
 	// MayPrune, if not nil, returns false while the database may be behind: expired backups can have what it lacks.
 	MayPrune func() bool
 
-	Open   func(context.Context) (*Archive, error)
-	Place  string // names what Open opens
+	// Open is nil while there is no destination, and Place names what it opens. MoveTo changes both, under Service.mu.
+	Open  func(context.Context) (*Archive, error)
+	Place string
+
 	Source Source
 	Every  time.Duration // 0 for backups on request alone
 	Keep   time.Duration // 0 for ever
@@ -45,7 +47,8 @@ type Service struct {
 
 	mu     sync.Mutex // guards the rest
 	status Status
-	last   lastBackup    // written only by Run, which reads it without the lock
+	last   lastBackup
+	abort  func()        // cancels the running backup
 	failed string        // why the last backup that has ended is incomplete; empty if it is not
 	retry  time.Duration // the pause after it
 }
@@ -108,8 +111,8 @@ type storedFailure struct {
 
 // NewService makes a Service, which works while Run is running.
 func NewService(cfg ServiceConfig, m *Metrics) (*Service, error) {
-	s := &Service{cfg: cfg, metrics: m, asked: make(chan struct{}, 1)}
-	m.every.Set(cfg.Every.Seconds())
+	s := &Service{cfg: cfg, metrics: m, asked: make(chan struct{}, 1), abort: func() {}}
+	s.exportInterval()
 
 	var failure storedFailure
 	for key, into := range map[string]any{string(lastKey): &s.last, string(failureKey): &failure} {
@@ -136,7 +139,7 @@ func NewService(cfg ServiceConfig, m *Metrics) (*Service, error) {
 func (s *Service) Run(ctx context.Context) error {
 	for {
 		var timer <-chan time.Time
-		if s.cfg.Every > 0 {
+		if s.cfg.Every > 0 && s.IsOn() {
 			timer = time.After(s.wait())
 		}
 		select {
@@ -164,11 +167,28 @@ func (s *Service) wait() time.Duration {
 
 // make makes a backup and deletes expired ones.
 func (s *Service) make(ctx context.Context) {
-	s.change(func(st *Status) { st.Run, st.Running, st.Error = st.Run+1, true, "" })
-	done, err := s.create(ctx)
-	if ctx.Err() != nil {
+	ctx, abort := context.WithCancel(ctx)
+	defer abort()
+
+	var cfg ServiceConfig
+	s.change(func(st *Status) {
+		cfg, s.abort = s.cfg, abort
+		st.Run, st.Running, st.Error = st.Run+1, true, ""
+	})
+
+	var done *Summary
+	var err error
+	if cfg.Open != nil {
+		done, err = s.create(ctx, cfg)
+	}
+	if cfg.Open == nil || ctx.Err() != nil {
+		s.change(func(st *Status) {
+			st.Running, st.Progress = false, nil
+			st.Error = "the backup was stopped, because the origin stops or its destination has changed"
+		})
 		return
 	}
+
 	s.metrics.run(err, done)
 	if err != nil {
 		s.cfg.Log.Error("backup failed", zap.Error(err))
@@ -194,7 +214,11 @@ func (s *Service) make(ctx context.Context) {
 
 // storeFailure needs no counterpart: the row ends with the next complete backup.
 func (s *Service) storeFailure(failure error) {
-	raw, _ := json.Marshal(storedFailure{Reason: fault.Detail(failure), After: s.last.ID}) // has only text
+	s.mu.Lock()
+	after := s.last.ID
+	s.mu.Unlock()
+
+	raw, _ := json.Marshal(storedFailure{Reason: fault.Detail(failure), After: after}) // has only text
 	if err := s.cfg.State.Put(failureKey, raw); err != nil {
 		s.cfg.Log.Warn("failure of backup not stored", zap.Error(err))
 	}
@@ -223,8 +247,8 @@ func (s *Service) ask() {
 	}
 }
 
-func (s *Service) create(ctx context.Context) (*Summary, error) {
-	a, err := s.cfg.Open(ctx)
+func (s *Service) create(ctx context.Context, cfg ServiceConfig) (*Summary, error) {
+	a, err := cfg.Open(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -238,10 +262,12 @@ func (s *Service) create(ctx context.Context) (*Summary, error) {
 		return nil, err
 	}
 	sum := made.Summary()
-	digest := sha256.Sum256([]byte(s.cfg.Place))
+	digest := sha256.Sum256([]byte(cfg.Place))
 	last := lastBackup{Summary: sum, Place: hex.EncodeToString(digest[:8])}
-	last.BeganAnew = len(earlier) == 0 && last.Place == s.last.Place
-	s.change(func(*Status) { s.last = last })
+	s.change(func(*Status) {
+		last.BeganAnew = len(earlier) == 0 && last.Place == s.last.Place
+		s.last = last
+	})
 
 	s.cfg.Log.Info("backup made", zap.String("backup", sum.ID), zap.Int("videos", sum.Videos), zap.Int64("bytes", sum.Bytes), zap.Int64("sent", sum.Sent),
 		zap.Duration("took", sum.Ended.Sub(sum.Began)))
@@ -275,7 +301,7 @@ func (s *Service) Status() Status {
 func (s *Service) Check() []health.Reason {
 	st := s.Health()
 	hasRecent := st.Last != nil && time.Since(st.Last.Ended) < lateFactor*s.cfg.Every
-	if s.cfg.Every == 0 || st.Failure == "" || hasRecent {
+	if !s.IsOn() || s.cfg.Every == 0 || st.Failure == "" || hasRecent {
 		return nil
 	}
 	return []health.Reason{{Code: "backup-too-old", Says: "there is no recent backup of this origin: " + st.Failure, Warning: true,
@@ -285,6 +311,11 @@ func (s *Service) Check() []health.Reason {
 // ServeHTTP answers GET with the Status. POST asks for a backup, which begins after the current one, and
 // answers with the Run to wait for.
 func (s *Service) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	if !s.IsOn() {
+		http.NotFound(w, r)
+		return
+	}
+
 	st := s.Status()
 	if r.Method == http.MethodPost {
 		s.ask()

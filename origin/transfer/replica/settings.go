@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/streamgate/streamgate/internal/conf"
+	"github.com/streamgate/streamgate/internal/conf/studio"
 	"github.com/streamgate/streamgate/internal/textfile"
 )
 
@@ -26,8 +27,20 @@ func Describe(c conf.Config) (Origin, error) {
 	}
 
 	// A key that cannot be read counts as missing. The leader reports the cause when it builds its payers.
-	payingKey, _ := textfile.ReadFile(o.Claims.KeyFile)
+	payingKey, _ := textfile.ReadFile(studio.PayingKeyFile(c))
 	limits, _ := o.Claims.Limits() // validated
+
+	// What comes from the studio has a guard. It is left out, because the next leader finds it in the database.
+	var chains []uint64
+	for _, chain := range c.Chains {
+		if chain.Guard == nil {
+			chains = append(chains, uint64(chain.ID))
+		} else {
+			delete(limits, chain.ID)
+		}
+	}
+	slices.Sort(chains)
+
 	passkeyDomain, _ := c.PasskeyDomain()
 	values := map[string]any{
 		masterKeySetting:             true, // each digest depends on it
@@ -35,11 +48,12 @@ func Describe(c conf.Config) (Origin, error) {
 		"origin.passkey_domain":      passkeyDomain,
 		"origin.claims.key_file":     strings.TrimPrefix(strings.ToLower(strings.TrimSpace(string(payingKey))), "0x"),
 		"origin.claims.daily_limits": slices.Sorted(maps.Keys(limits)),
-		"origin.mail.server":         o.Mail.Server != "",
+		"origin.mail.server":         o.Mail.Server != "" && o.Mail.Guard == nil,
+		"origin.studio_setup":        o.StudioSetup,
 		"origin.rtmp_addr":           o.RTMPAddr != "",
 		"origin.rtmps_addr":          o.RTMPSAddr != "",
-		"backup.url":                 c.Backup.URL != "",
-		"chains":                     chainIDs(c),
+		"backup.url":                 c.Backup.URL != "" && c.Backup.Guard == nil,
+		"chains":                     chains,
 	}
 
 	self := Origin{Region: c.Node.Region, Settings: map[string]string{}}
@@ -50,14 +64,6 @@ func Describe(c conf.Config) (Origin, error) {
 }
 
 const masterKeySetting = "origin.master_key_file"
-
-func chainIDs(c conf.Config) (ids []uint64) {
-	for _, chain := range c.Chains {
-		ids = append(ids, uint64(chain.ID))
-	}
-	slices.Sort(ids)
-	return ids
-}
 
 // differsFrom names the settings in which this origin differs from the leader. It skips those that only one release knows.
 func (o Origin) differsFrom(leader Record) (names []string) {

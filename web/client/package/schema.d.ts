@@ -1949,6 +1949,80 @@ export interface paths {
         patch: operations["changeSeries"];
         trace?: never;
     };
+    "/v1/setup": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the chains, the mail server and the destination of backups, and where each is set */
+        get: operations["getSetup"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/setup/chains/{chain}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Add a chain, or replace its providers or its daily limit for fees
+         * @description New providers are tested first. A new chain restarts the node's roles, so it is refused while a show is live.
+         */
+        put: operations["setChain"];
+        post?: never;
+        /** Remove a chain that no gate names. This restarts the node's roles */
+        delete: operations["removeChain"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/setup/mail": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /** Send a test email through a mail server, and use that server if it accepts the email */
+        put: operations["setMailServer"];
+        post?: never;
+        /** Stop sending email */
+        delete: operations["removeMailServer"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/setup/backups": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /** Test a bucket, and make backups there from now on */
+        put: operations["setBackupBucket"];
+        post?: never;
+        /** Stop making backups. Those in the bucket stay */
+        delete: operations["removeBackupBucket"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/shows": {
         parameters: {
             query?: never;
@@ -3924,6 +3998,46 @@ export interface components {
             visibility?: "link" | "episodes" | "public";
             /** @description Id of a public video that strangers can watch instead of the episodes that have no trailer of their own. */
             trailer?: string;
+        };
+        SetChainRequest: {
+            /** @description In order of preference. Providers that are not listed are removed. */
+            providers: components["schemas"]["ProviderEntry"][];
+            /** @description In the chain's coin, such as "0.01". Without it, the limit stays, or a new chain gets a default. */
+            daily_limit?: string;
+            /** @description Save it even though the configuration file overrides it. */
+            force?: boolean;
+        };
+        SetMailServerRequest: {
+            host: string;
+            /** @description 587 by default. */
+            port?: number;
+            /** @description True by default on ports 465 and 2465. */
+            implicit_tls?: boolean;
+            /** @description Empty for a server that needs no login. */
+            user?: string;
+            /** @description Without it, the saved one stays, unless the host, the port or the user changes. */
+            password?: string;
+            /** @description The sender's address. */
+            from: string;
+            /** @description Emails a day, 2,000 by default. */
+            daily_limit?: number;
+            /** @description Who gets the test email. */
+            test_to: string;
+            /** @description Save it even though the configuration file overrides it. */
+            force?: boolean;
+        };
+        SetBackupBucketRequest: {
+            /** @description The S3 endpoint, such as https://s3.example.net. Empty for Amazon S3. */
+            endpoint?: string;
+            region?: string;
+            bucket: string;
+            /** @description A folder in the bucket. */
+            prefix?: string;
+            /** @description Without these two, the saved ones stay, unless the endpoint or the bucket changes. */
+            access_key?: string;
+            secret_key?: string;
+            /** @description Save it even though the configuration file overrides it. */
+            force?: boolean;
         };
         CreateShowRequest: {
             title: components["schemas"]["Title"];
@@ -6381,6 +6495,95 @@ export interface components {
             videos?: string[];
             /** @description Id of a public video that strangers can watch instead of the episodes that have no trailer of their own. */
             trailer?: string | null;
+        };
+        /** @description What this origin needs from others. */
+        SiteSetup: {
+            /** @description The operator has set `origin.studio_setup`. Otherwise only the configuration file counts. */
+            enabled: boolean;
+            /** @description The node to which changes apply. */
+            node: string;
+            /**
+             * @description Whether the caller may change it now. With sign_in, signing in again with a passkey or a wallet helps. With not_vouched, it does not: the passkey or the membership goes back to an old session, a login link or an API key.
+             * @enum {string}
+             */
+            confirmation: "confirmed" | "sign_in" | "not_vouched";
+            /** @description The node is about to restart its roles, because a chain was added or removed. */
+            restarting: boolean;
+            /** @description The node has a key that can pay fees. */
+            has_paying_key: boolean;
+            chains: components["schemas"]["SetupChain"][];
+            /** @description The chains that have a built-in profile. */
+            known_chains: components["schemas"]["KnownChain"][];
+            mail: components["schemas"]["SetupMail"];
+            backups: components["schemas"]["SetupBackups"];
+        };
+        /** @description A chain and its providers. */
+        SetupChain: {
+            id: number;
+            name: string;
+            /** @description Its coins have no value. */
+            test: boolean;
+            /**
+             * @description Where the providers are set. The configuration file overrides the studio.
+             * @enum {string}
+             */
+            source: "studio" | "file";
+            /** @description The studio has providers too, which the file overrides. */
+            overridden: boolean;
+            /** @description The hosts of the providers, in order of preference. */
+            hosts: string[];
+            /** @description The most that fees may cost in a day, in the chain's coin. Empty if this origin pays none. */
+            daily_limit: string;
+            /** @description The configuration file sets that limit. */
+            daily_limit_in_file: boolean;
+            /** @description This node is a watcher, so these providers decide who may watch. Otherwise it only pays through them. */
+            watched_here: boolean;
+            /** @description Other watchers of the chain. They keep the providers in their own files. */
+            other_watchers: string[];
+            /** @description Edges and watchers whose files lack the chain. Such an edge cannot serve videos whose gates name it. */
+            unknown_to: string[];
+        };
+        /** @description A chain that has a built-in profile. */
+        KnownChain: {
+            id: number;
+            name: string;
+            test: boolean;
+        };
+        /** @description The mail server. Without one, only the source is set. */
+        SetupMail: {
+            /** @enum {string} */
+            source: "none" | "studio" | "file";
+            /** @description The studio has a server too, which the file overrides. */
+            overridden: boolean;
+            host: string;
+            port: number;
+            /** @description TLS begins with the connection, as on port 465. Otherwise STARTTLS is required. */
+            implicit_tls: boolean;
+            /** @description Empty if the file sets it, or if it is the same as the password. */
+            user: string;
+            from: string;
+            /** @description Emails a day. */
+            daily_limit: number;
+        };
+        /** @description The destination of backups. The bucket is only named if the studio sets it. */
+        SetupBackups: {
+            /** @enum {string} */
+            source: "none" | "studio" | "file";
+            /** @description The studio has a bucket too, which the file overrides. */
+            overridden: boolean;
+            /** @description The operator has set `backup.key_file`, without which there are no backups. */
+            has_key: boolean;
+            endpoint: string;
+            region: string;
+            bucket: string;
+            prefix: string;
+        };
+        /** @description A new provider, or a saved one. Set one of the two fields. */
+        ProviderEntry: {
+            /** @description An https or wss URL, with the provider's key. */
+            url?: string;
+            /** @description The host of a saved provider, which keeps its URLs. */
+            host?: string;
         };
         /** @description A live show. */
         Show: {
@@ -11341,6 +11544,191 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Series"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    getSetup: {
+        parameters: {
+            query?: {
+                fields?: components["schemas"]["Fields"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description What this origin needs from others. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SiteSetup"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    setChain: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description The chain id, such as "8453". */
+                chain: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SetChainRequest"];
+            };
+        };
+        responses: {
+            /** @description What this origin needs from others. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SiteSetup"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    removeChain: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description The chain id, such as "8453". */
+                chain: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description What this origin needs from others. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SiteSetup"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    setMailServer: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SetMailServerRequest"];
+            };
+        };
+        responses: {
+            /** @description What this origin needs from others. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SiteSetup"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    removeMailServer: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description What this origin needs from others. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SiteSetup"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    setBackupBucket: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SetBackupBucketRequest"];
+            };
+        };
+        responses: {
+            /** @description What this origin needs from others. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SiteSetup"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    removeBackupBucket: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description What this origin needs from others. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SiteSetup"];
                 };
             };
             default: components["responses"]["Problem"];

@@ -19,6 +19,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/net/egress"
 	"github.com/streamgate/streamgate/internal/textfile"
 )
 
@@ -32,6 +33,7 @@ type Relay struct {
 	from     netmail.Address
 	hello    string // the name with which we greet it
 	tls      *tls.Config
+	guard    *egress.Guard // nil for a server that the operator has named
 }
 
 // New reads the files that the settings name. It does not connect.
@@ -49,6 +51,8 @@ func New(o conf.Origin) (*Relay, error) {
 		return nil, fault.New(op, fault.Invalid, "origin.mail.from: %w", err)
 	}
 	r := &Relay{server: server, from: *from, tls: &tls.Config{ServerName: server.Host, MinVersion: tls.VersionTLS12}}
+	r.password, r.guard = o.Mail.Password, o.Mail.Guard
+
 	// Some servers refuse "localhost" and names without a dot, and the machine's own name is nobody's business.
 	r.hello = r.Domain()
 	if u, err := url.Parse(o.PublicURL); err == nil && strings.Contains(u.Hostname(), ".") && net.ParseIP(u.Hostname()) == nil {
@@ -92,7 +96,7 @@ func (r *Relay) Connect(ctx context.Context) (*Connection, error) {
 	ctx, abort := context.WithCancel(ctx)
 	// The library leaves its socket open if the greeting or the login fails, and heeds no context after dialling.
 	dial := func(dialling context.Context, network, address string) (net.Conn, error) {
-		conn, err := new(net.Dialer).DialContext(dialling, network, address)
+		conn, err := r.guard.Dialer(timeout, !r.isLocal()).DialContext(dialling, network, address)
 		if err != nil {
 			return nil, err
 		}

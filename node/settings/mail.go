@@ -1,0 +1,159 @@
+package settings
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"errors"
+	netmail "net/mail"
+	"net/netip"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/conf"
+	"github.com/streamgate/streamgate/internal/conf/studio"
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/origin/api/setup"
+	"github.com/streamgate/streamgate/origin/shop/mail/relay"
+)
+
+const submissionPort = 587
+
+var hostName = regexp.MustCompile(`^[a-z0-9_]([a-z0-9_.-]{0,251}[a-z0-9])?$`)
+
+// SetMail sends a test email through a server, and then uses that server.
+func (s *Service) SetMail(ctx context.Context, in setup.MailEntry) (setup.Detail, error) {
+	detail := setup.Detail{}
+	to := strings.TrimSpace(in.TestTo)
+
+	edit := func(next *studio.Settings) error {
+		if s.file.Origin.Mail.Server != "" && !in.Force {
+			return errOverridden("the mail server (origin.mail)")
+		}
+
+		m, err := readMail(in)
+		if err != nil {
+			return err
+		}
+		if _, err := relay.Address(to); err != nil {
+			return invalid("/test_to", "want one email address")
+		}
+
+		detail["host"], detail["port"] = m.Host, strconv.Itoa(m.Port)
+		detail["from"] = m.From
+		m.Password, err = passwordFor(m, next.Mail)
+		next.Mail = &m
+		return err
+	}
+	test := func(ctx context.Context, c conf.Config) error { return s.sendTest(ctx, c.Origin, to) }
+
+	return detail, s.carryOut(ctx, change{edit: edit, test: test, use: s.node.UseMail})
+}
+
+// RemoveMail deletes the mail server's entry.
+func (s *Service) RemoveMail(ctx context.Context) (setup.Detail, error) {
+	edit := func(next *studio.Settings) error {
+		if next.Mail == nil {
+			return fault.New("node/settings.RemoveMail", fault.NotFound, "the studio has not set up a mail server")
+		}
+		next.Mail = nil
+		return nil
+	}
+	return nil, s.carryOut(ctx, change{edit: edit, use: s.node.UseMail})
+}
+
+func readMail(in setup.MailEntry) (studio.Mail, error) {
+	m := studio.Mail{Host: strings.ToLower(strings.TrimSpace(in.Host)), Port: cmp.Or(in.Port, submissionPort),
+		User: strings.TrimSpace(in.User), From: strings.TrimSpace(in.From), DailyLimit: in.DailyLimit,
+		Password: strings.Trim(in.Password, "\r\n")}
+
+	m.ImplicitTLS = m.Port == 465 || m.Port == 2465 // for hosts that block the usual ports, providers also offer the second
+	if in.ImplicitTLS != nil {
+		m.ImplicitTLS = *in.ImplicitTLS
+	}
+
+	_, notAnAddress := netip.ParseAddr(m.Host)
+	sender, err := netmail.ParseAddress(m.From)
+	if err == nil {
+		_, err = relay.Address(sender.Address)
+	}
+
+	switch {
+	case notAnAddress != nil && !hostName.MatchString(m.Host):
+		return m, invalid("/host", "want only the server's name, such as smtp.example.net, without a port or smtp://")
+	case m.Port < 1 || m.Port > 65535:
+		return m, invalid("/port", "want a port from 1 to 65535, usually 587 or 465")
+	case m.Port == 465 && !m.ImplicitTLS:
+		return m, invalid("/implicit_tls", "port 465 begins with TLS")
+	case len(m.User) > maxText:
+		return m, invalid("/user", "want at most %d characters", maxText)
+	case len(m.Password) > maxText:
+		return m, invalid("/password", "want at most %d characters", maxText)
+	case m.User == "" && m.Password != "":
+		return m, invalid("/user", "missing, but there is a password")
+	case err != nil || len(m.From) > maxText:
+		return m, invalid("/from", "want one email address")
+	case m.DailyLimit < 0:
+		return m, invalid("/daily_limit", "want more than 0")
+	}
+	return m, nil
+}
+
+// passwordFor returns the password of a new entry. The saved one goes to no other server, which would learn it.
+func passwordFor(m studio.Mail, saved *studio.Mail) (string, error) {
+	switch {
+	case m.Password != "" || m.User == "":
+		return m.Password, nil
+	case saved == nil || saved.Password == "":
+		return "", invalid("/password", "missing, but there is a user name")
+	case saved.Host != m.Host || saved.Port != m.Port || saved.User != m.User:
+		return "", invalid("/password", "enter the password again, because the server, the port or the user name has changed")
+	}
+	return saved.Password, nil
+}
+
+func (s *Service) sendTest(ctx context.Context, o conf.Origin, to string) error {
+	server, err := relay.New(o)
+	if err != nil {
+		return err
+	}
+
+	conn, err := server.Connect(ctx)
+	if err != nil {
+		return explainMail(ctx, err)
+	}
+	defer conn.Close()
+
+	site := s.node.SiteName()
+	err = conn.Send(relay.Message{ID: strings.ToLower(rand.Text()), Date: time.Now(), FromName: site, To: to,
+		Subject: "[" + site + "] Test email", Text: "Email works. Your customers will get their links from this address.\n"})
+	return explainMail(ctx, err)
+}
+
+// explainMail names the field that a server's refusal concerns.
+func explainMail(ctx context.Context, err error) error {
+	const failed = "the test email was not sent, so nothing was changed: "
+	failure, isFailure := errors.AsType[*relay.Failure](err)
+	if !isFailure {
+		return err
+	}
+	if ctx.Err() != nil {
+		return invalid("/port", failed+"the server does not answer. Many hosting companies block ports 25, 465 and 587: "+
+			"ask yours to open the port, or try 2587 or 2525 if your provider has it")
+	}
+
+	field := "/host"
+	switch failure.Cause {
+	case relay.NoTLS:
+		field = "/port"
+	case relay.LoginRefused:
+		field = "/password"
+	case relay.SenderRefused:
+		field = "/from"
+	case relay.RecipientRefused, relay.RecipientDeferred:
+		field = "/test_to"
+	}
+	return invalid(field, failed+"%s", failure.Reason)
+}
