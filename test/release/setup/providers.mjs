@@ -1,4 +1,4 @@
-// What a site that sells needs from others: a chain, Stripe and a mail server, on the host "providers".
+// What a site that sells needs from others: a chain, Stripe, mail servers and a bucket, on the host "providers".
 import assert from 'node:assert/strict';
 import { clientOf } from '../../browser/customers.mjs';
 import { eventually } from '../../browser/shop.mjs';
@@ -6,11 +6,31 @@ import { server, world } from './fixture.mjs';
 
 export const chain = 31337;
 export const rpc = 'https://chain.providers.example.net';
+const stripe = 'https://stripe.providers.example.net';
 const mailHost = 'mail.providers.example.net';
 const bank = clientOf({ rpc });
 
-/** The same chain, 150 ms away and behind a key that can expire. */
-export const rpcWithKey = `${rpc}/v2/k3yOfTheProvider0123456789`;
+/** The provider accepts every key that begins with this, unless it has expired. */
+export const keyPrefix = 'k3yOfTheProvider';
+/** The same chain, 150 ms away and behind a key. */
+export const rpcWith = (key) => `${rpc}/v2/${key}`;
+export const rpcWithKey = rpcWith(`${keyPrefix}0123456789`);
+
+/** The mail server that requires STARTTLS and a login. */
+export const mailAccount = {
+  host: 'smtp.providers.example.net',
+  port: '587',
+  user: 'films@example.org',
+  password: 'pa55wordOfTheMailServer/+ #%',
+};
+
+export const bucket = {
+  endpoint: 'https://s3.providers.example.net',
+  region: 'eu-west-1',
+  name: 'film-backups',
+  accessKey: 'AKIAOFTHEBUCKET',
+  secretKey: 's3cretOfTheBucket/K7MDENG+bPxRfiCY',
+};
 
 /** Starts the providers, and returns the options with which emptySite uses them. */
 export async function startProviders(url = rpc) {
@@ -20,9 +40,23 @@ export async function startProviders(url = rpc) {
   return {
     flags: '--chains chains.yaml',
     variables: {
-      STREAMGATE_ORIGIN_CARDS_API_URL: 'https://stripe.providers.example.net',
+      STREAMGATE_ORIGIN_CARDS_API_URL: stripe,
       STREAMGATE_ORIGIN_MAIL_SERVER: `smtps://${mailHost}`,
       STREAMGATE_ORIGIN_MAIL_FROM: 'passes@example.org',
+    },
+  };
+}
+
+/** Starts the providers and the bucket. With the options that it returns, emptySite leaves them all to the studio. */
+export async function startProvidersForStudio() {
+  await world('start_providers', bank.account.address);
+  await world('start_bucket', bucket.name, bucket.region, bucket.accessKey, bucket.secretKey);
+
+  return {
+    variables: {
+      STREAMGATE_ORIGIN_CARDS_API_URL: stripe,
+      // The studio accepts only public addresses, which those for documentation are not.
+      STREAMGATE_ORIGIN_WEBHOOK_NETWORKS: '198.51.100.0/24',
     },
   };
 }
@@ -33,7 +67,7 @@ export async function fund(to) {
   await bank.waitForTransactionReceipt({ hash });
 }
 
-/** Breaks a provider, or repairs it. @param {'chain' | 'stripe' | 'mail'} name */
+/** Breaks a provider, or repairs it. The name is chain, stripe, mail, or one key of the chain. */
 export async function setBroken(name, isBroken) {
   const response = await fetch(`https://faults.providers.example.net/${name}`, { method: isBroken ? 'PUT' : 'DELETE' });
   assert.ok(response.ok, await response.text());
@@ -41,8 +75,9 @@ export async function setBroken(name, isBroken) {
 
 /** Returns the emails that this address has so far. */
 export async function mailsTo(address) {
-  const messages = await (await fetch(`https://${mailHost}/messages`)).json();
-  return (messages ?? []).filter((m) => m.to.includes(address));
+  const messagesAt = async (host) => (await fetch(`https://${host}/messages`)).json();
+  const messages = await Promise.all([mailHost, mailAccount.host].map(messagesAt));
+  return messages.flat().filter((m) => m.to.includes(address));
 }
 
 /** Waits for an email to this address. */

@@ -16,6 +16,8 @@ done
 
 . test/release/deploy/prepare.sh
 export built=$PWD/test/artifacts/setup
+S3_SERVER=$(test/harness/s3test/install.sh)
+export S3_SERVER
 
 if [ -z "${REUSE:-}" ]; then
 	echo "building the package"

@@ -85,12 +85,19 @@ prepare_machines() {
 	done
 }
 
-# start_providers ADDRESS starts a chain on which this account has money, Stripe's stand-in and a mail server.
+# start_providers ADDRESS starts a chain on which this account has money, Stripe's stand-in and mail servers.
 start_providers() {
 	host providers $providers_ip "${resolvers[0]}"
 	ip netns exec providers bin/streamgate-devchain --block-time 1s --fund "$1" >"$top/chain.log" 2>&1 &
 	SSL_CERT_FILE=$roots ip netns exec providers "$built/providers" -cert "$top/providers.pem" -key "$top/providers.key" >"$top/providers.log" 2>&1 &
 	await 60 "the providers" ip netns exec providers curl --fail --cacert "$roots" "https://chain.$providers"
+}
+
+# start_bucket NAME REGION ACCESS_KEY SECRET_KEY adds an S3 server with an empty bucket to the providers.
+start_bucket() {
+	mkdir -p "$top/buckets/$1"
+	ROOT_ACCESS_KEY=$3 ROOT_SECRET_KEY=$4 ip netns exec providers "$S3_SERVER" --port 127.0.0.1:7070 --region "$2" posix "$top/buckets" >"$top/s3.log" 2>&1 &
+	await 60 "the S3 server" ip netns exec providers curl http://127.0.0.1:7070
 }
 
 # trust_in_browser puts the CAs into the database of a home folder, where Chromium looks for them.

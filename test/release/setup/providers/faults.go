@@ -3,6 +3,7 @@ package main
 import (
 	"io"
 	"net/http"
+	"strings"
 	"sync"
 	"time"
 
@@ -13,13 +14,16 @@ import (
 // distance is the round trip to the chain's provider, for requests with a key.
 const distance = 150 * time.Millisecond
 
+// keyPrefix begins every key that the chain's provider has issued.
+const keyPrefix = "k3yOfTheProvider"
+
 // faults breaks the providers as expired keys and new accounts do.
 type faults struct {
 	stripe *fakestripe.Server
-	broken sync.Map // has chain or mail
+	broken sync.Map // has chain, mail or one key of the chain
 }
 
-// ServeHTTP breaks a provider with PUT /NAME, and repairs it with DELETE.
+// ServeHTTP breaks a provider or expires a key with PUT /NAME, and repairs it with DELETE.
 func (f *faults) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	name, breaks := r.PathValue("name"), r.Method == http.MethodPut
 	f.broken.Store(name, breaks)
@@ -41,7 +45,10 @@ func (f *faults) isBroken(name string) bool {
 func (f *faults) withKey(chain http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		time.Sleep(distance)
-		if !f.isBroken("chain") {
+
+		key := r.PathValue("key")
+		isExpired := f.isBroken("chain") || f.isBroken(key)
+		if strings.HasPrefix(key, keyPrefix) && !isExpired {
 			r.URL.Path = "/"
 			chain.ServeHTTP(w, r)
 			return
