@@ -12,10 +12,11 @@ import { Library } from './library/page';
 import { go, to, useRoute } from './route';
 import { byLink, codeInAddress, forgetInvitation, takeCode } from './signin/login';
 import { useSession } from './signin/session';
+import { SetupPrompt } from './setup/prompt';
 import { FailureBanner } from './status/banner';
 import { Steps } from './upload/steps';
 import type { Me } from './types';
-import { allows, Who } from './signin/who';
+import { allows, isOwner, RefreshWho, Who } from './signin/who';
 
 const code = takeCode();
 // A link that is pasted into an open tab changes only the hash.
@@ -34,6 +35,7 @@ const AnalyticsPage = lazy('analytics', async () => (await import('./analytics/p
 const ActivityPage = lazy('activity', async () => (await import('./activity/page')).ActivityPage);
 const Regions = lazy('regions', async () => (await import('./regions/page')).Regions);
 const StatusPage = lazy('status', async () => (await import('./status/page')).StatusPage);
+const SetupPage = lazy('setup', async () => (await import('./setup/page')).SetupPage);
 const People = lazy('people', async () => (await import('./people/page')).People);
 const Passkeys = lazy('passkeys', async () => (await import('./people/passkeys')).Passkeys);
 
@@ -61,7 +63,9 @@ export function App(): JSX.Element {
   return (
     <Who.Provider value={me}>
       {ended && <SignInPage problem={kept} entered={() => void ask()} />}
-      <div hidden={ended}><Inside me={me} /></div>
+      <RefreshWho.Provider value={ask}>
+        <div hidden={ended}><Inside me={me} /></div>
+      </RefreshWho.Provider>
     </Who.Provider>
   );
 }
@@ -74,6 +78,7 @@ interface NavItem {
   scope: string;
   /** A phone has it in the account menu, if the bar is full. */
   seldom?: boolean;
+  ownersOnly?: boolean;
 }
 
 function Inside({ me }: { me: Me }): JSX.Element {
@@ -97,9 +102,10 @@ function Inside({ me }: { me: Me }): JSX.Element {
     { name: t('Regions'), page: 'regions', scope: 'nodes:read', seldom: true },
     { name: t('People'), page: 'people', scope: 'people:read', seldom: true },
     { name: t('Status'), page: 'status', scope: 'videos:read', seldom: true },
+    { name: t('Setup'), page: 'setup', scope: 'videos:read', seldom: true, ownersOnly: true },
   ];
   const at = { video: 'videos', new: 'videos', series: 'videos', live: 'activity', pass: 'passes', customer: 'customers' }[first] ?? first;
-  const allowed = nav.filter((p) => allows(me, p.scope));
+  const allowed = nav.filter((p) => allows(me, p.scope) && (!p.ownersOnly || isOwner(me)));
   const tucked = allowed.length > mostInBar ? allowed.filter((p) => p.seldom) : [];
   const link = (p: NavItem): JSX.Element => (
     <a key={p.page} href={to(p.page)} class={tucked.includes(p) ? 'seldom' : undefined} aria-current={p.page === at ? 'page' : undefined}>{p.name}</a>
@@ -123,7 +129,7 @@ function Inside({ me }: { me: Me }): JSX.Element {
 function page(me: Me, first: string, id: string, part: string): ComponentChildren {
   switch (first) {
     case 'videos':
-      return <Library />;
+      return <><SetupPrompt /><Library /></>;
     case 'new':
       return <Steps key={id} id={id} />;
     case 'video':
@@ -151,6 +157,8 @@ function page(me: Me, first: string, id: string, part: string): ComponentChildre
       return <Regions />;
     case 'status':
       return <StatusPage />;
+    case 'setup':
+      return <SetupPage />;
     case 'people':
       return <People me={me} />;
     case 'passkeys':

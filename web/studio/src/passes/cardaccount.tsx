@@ -6,6 +6,7 @@ import { sentence } from '../errors';
 import { t } from '../lang';
 import { useMay } from '../signin/who';
 import { ConfirmButton, Fault } from '../ui/bits';
+import { secretInput } from '../ui/secret';
 import { useAct } from '../use';
 import { submit } from './parts';
 import type { Schemas } from './pass';
@@ -26,7 +27,7 @@ export function CardAccount({ cards, changed }: Props): JSX.Element {
     setEditing(false);
     changed();
   };
-  if (editing) return <Connect cards={cards} changed={done} />;
+  if (editing) return <ConnectStripe cards={cards} changed={done} />;
   if (!account) {
     return (
       <div class="lower">
@@ -78,7 +79,8 @@ export function CardAccount({ cards, changed }: Props): JSX.Element {
   );
 }
 
-function Connect({ cards, changed }: Props): JSX.Element {
+/** Asks for the key. It also calls `changed` on Cancel. */
+export function ConnectStripe({ cards, changed }: Props): JSX.Element {
   const [key, setKey] = useState('');
   const act = useAct();
   const connect = async (): Promise<void> => {
@@ -103,9 +105,8 @@ function Connect({ cards, changed }: Props): JSX.Element {
         <label for="stripe-key">{t('Restricted key')}</label>
         <input
           id="stripe-key"
-          type="password"
+          {...secretInput}
           required
-          autocomplete="off"
           aria-describedby="stripe-key-note"
           value={key}
           onInput={(e) => setKey(e.currentTarget.value)}

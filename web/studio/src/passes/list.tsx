@@ -6,7 +6,8 @@ import { sentence } from '../errors';
 import { nameOf, useContracts } from '../gate/names';
 import { t } from '../lang';
 import { go } from '../route';
-import { useMay } from '../signin/who';
+import { SetupLink } from '../setup/link';
+import { useIsOwner, useMay } from '../signin/who';
 import { Failed, Fault, Skeleton } from '../ui/bits';
 import { useAct, useLoad } from '../use';
 import { CardTroubles } from './cardorders';
@@ -22,6 +23,17 @@ const nearlyDeployed = (c: Collection): boolean => (c.state === 'waiting' || c.s
 
 type Customers = Pick<Schemas['ListCustomersResponse'], 'passes' | 'complete'>;
 const customersPath = '/v1/customers?page_size=1&fields=id';
+
+function NoSponsor(): JSX.Element {
+  const advice = useIsOwner()
+    ? t('To create passes here, your site needs a chain and a paying account.')
+    : t('To create passes here, ask the operator to sponsor them.');
+  return (
+    <p class="note lower">
+      {advice} <SetupLink />
+    </p>
+  );
+}
 
 export function PassList(): JSX.Element {
   const [token, setToken] = useState('');
@@ -57,7 +69,7 @@ export function PassList(): JSX.Element {
       <PaymentNotices chains={payments} />
       <CardTroubles />
       {making && <Create close={() => setMaking(false)} />}
-      {chains.length === 0 && <p class="note lower">{t('To create passes here, ask the operator to sponsor them.')}</p>}
+      {chains.length === 0 && <NoSponsor />}
       <div class="sheet">
         {passes.map((p) => (
           <Row key={p.contract} at={p} name={p.name} collection={p} counts={countsOf(p)} changed={list.reload} />

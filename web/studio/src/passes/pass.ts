@@ -2,6 +2,7 @@
 import type { components } from '../../../client/package/schema';
 import { coinOf } from '../../../player/src/pass/coin';
 import { whole } from '../gate/names';
+import { spoken } from '../lang';
 import { to } from '../route';
 
 export type Schemas = components['schemas'];
@@ -27,3 +28,7 @@ export const same = (a: string, b: string): boolean => a.toLowerCase() === b.toL
 
 /** An amount in wei, in the chain's coin. */
 export const money = (wei: string | bigint, chain: number): string => `${whole(String(wei), 18)} ${coinOf(chain)}`;
+
+/** The same, to three digits. */
+export const roughly = (wei: string | number, chain: number): string =>
+  `${new Intl.NumberFormat(spoken(), { maximumSignificantDigits: 3 }).format(Number(wei) / 1e18)} ${coinOf(chain)}`;

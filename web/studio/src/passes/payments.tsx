@@ -1,21 +1,18 @@
 // The operator's money for passes: what is left, what is waiting, and what that means for buyers.
 import type { JSX } from 'preact';
-import { coinOf } from '../../../player/src/pass/coin';
 import { sentence } from '../errors';
 import { number, relative } from '../format';
-import { spoken, t } from '../lang';
+import { t } from '../lang';
+import { SetupLink } from '../setup/link';
 import { Copy, Notice } from '../ui/bits';
 import { useLoad } from '../use';
-import type { Schemas } from './pass';
+import { roughly, type Schemas } from './pass';
 
 type Status = Schemas['ChainPayments'];
 type Warning = Schemas['PaymentWarning'];
 
 /** Empty while it loads, or if it cannot be loaded: the pages work without it. */
 export const usePayments = (): Status[] => useLoad<Schemas['Payments']>('/v1/payments', 5_000).data?.chains ?? [];
-
-const roughly = (wei: string, chain: number): string =>
-  `${new Intl.NumberFormat(spoken(), { maximumSignificantDigits: 3 }).format(Number(wei) / 1e18)} ${coinOf(chain)}`;
 
 const twoDigits = (n: number): number => Math.floor(Number(n.toPrecision(2)));
 
@@ -57,7 +54,7 @@ export function PaymentNotices({ chains }: { chains: Status[] }): JSX.Element {
             title={chains.length > 1 ? `${titleOf(w)} (${t('Chain {id}', { id: String(status.chain) })})` : titleOf(w)}
             buttons={needsMoney(w) && <Copy text={status.account} of={t('Address to top up')} />}
           >
-            {sentence(w.detail)} {adviceFor(w)}
+            {sentence(w.detail)} {adviceFor(w)} <SetupLink />
           </Notice>
         ))}
     </>

@@ -125,11 +125,17 @@ export async function addPasskey(name: string, person: string, existing: string[
   await call('POST', '/v1/passkeys', { name, ...(await create(await getChallenge(), person, existing)) });
 }
 
-export async function byPasskey(): Promise<void> {
+/** Signs in with one of the `allowed` passkeys, or with any if none is named. */
+export async function byPasskey(allowed: string[] = []): Promise<void> {
   const c = await getChallenge();
   const { id, response } = await ask<AuthenticatorAssertionResponse>(() =>
     navigator.credentials.get({
-      publicKey: { rpId: c.domain, challenge: decode(c.challenge), userVerification: 'required' },
+      publicKey: {
+        rpId: c.domain,
+        challenge: decode(c.challenge),
+        userVerification: 'required',
+        allowCredentials: descriptors(...allowed),
+      },
     }),
   ).catch((e: unknown) => {
     if (!c.site_moved) throw e;

@@ -7,6 +7,7 @@ import { moment } from '../format';
 import { t } from '../lang';
 import type { Schemas } from '../passes/pass';
 import { useUnsaved } from '../saving/unsaved';
+import { SetupLink } from '../setup/link';
 import { Fault, Ring } from '../ui/bits';
 import { useAct, useLoad } from '../use';
 
@@ -44,7 +45,11 @@ export function Alerts({ changed }: { changed: () => void }): JSX.Element {
         <h2 id="alerts-title">{t('Who gets alerts')}</h2>
         <p class="note up1">
           {t('Each address gets one email when a check fails, and another when that is over.')}{' '}
-          {all?.sends_mail === false && t('Email is not set up yet, so none is sent.')}
+          {all?.sends_mail === false && (
+            <>
+              {t('Email is not set up yet, so none is sent.')} <SetupLink />
+            </>
+          )}
         </p>
       </div>
       <div class="field">

@@ -7,15 +7,20 @@ import { sentence } from '../errors';
 import { moment } from '../format';
 import { t } from '../lang';
 import type { Schemas } from '../passes/pass';
+import { SetupLink } from '../setup/link';
 import { useIsOwner, useMay } from '../signin/who';
 import { Failed, Fault, Ring, type RingState, Skeleton } from '../ui/bits';
 import { useAct, useLoad } from '../use';
 import { Alerts } from './alerts';
+import { capitalized } from './words';
 
 type Check = Schemas['SiteCheck'];
 
 /** The checks whose work the origin repeats on request. It retries the others within seconds. */
 const retried = ['cards', 'mail', 'backups'];
+
+/** The checks of what owners enter on the page Setup. */
+const inSetup = ['chain', 'paying_account', 'mail', 'backups'];
 
 function titleOf({ name }: Check): string {
   const all: Record<string, string> = {
@@ -93,14 +98,16 @@ function Row({ check: c }: { check: Check }): JSX.Element {
             <b>{t('What to do:')}</b> {c.remedy}.
           </p>
         )}
+        {inSetup.includes(c.name) && (
+          <p class="note">
+            <SetupLink />
+          </p>
+        )}
         {mayRetry && <Retry />}
       </div>
     </li>
   );
 }
-
-/** A detail may begin with the name of a node or a path, which keeps its case. */
-const capitalized = (detail: string): string => (/^[a-z]+ /.test(detail) ? sentence(detail) : detail);
 
 function Retry(): JSX.Element {
   const act = useAct();

@@ -42,8 +42,8 @@ export const Fault = ({ error }: { error: unknown }): JSX.Element | null => (err
 
 /** Words to take along, and a button that copies them. */
 export function Copy(
-  { text, shown = text, main = false, label = t('Copy'), of }:
-  { text: string; shown?: string; main?: boolean; label?: string; of: string },
+  { text, shown = text, main = false, label = t('Copy'), of, class: look }:
+  { text: string; shown?: string; main?: boolean; label?: string; of: string; class?: string },
 ): JSX.Element {
   const [done, setDone] = useState(false);
   const code = useRef<HTMLElement>(null);
@@ -58,7 +58,7 @@ export function Copy(
   };
   return (
     <div class="copy">
-      <code ref={code}>{shown}</code>
+      <code ref={code} class={look}>{shown}</code>
       <button type="button" class={main ? 'main' : ''} aria-label={`${done ? t('Copied') : label}: ${of}`} onClick={() => void copy()}>
         {done ? t('Copied') : label}
       </button>

@@ -1,0 +1,58 @@
+// The step Backups.
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { t } from '../lang';
+import { BucketDialog, KeyReminder } from './bucketdialog';
+import { change } from './change';
+import { useSetup } from './context';
+import { FormDialog } from './form';
+import { Action, Row, SetInFile, Warning } from './row';
+
+export function BackupsStep(): JSX.Element {
+  const { enabled, backups } = useSetup().setup;
+  const [dialog, setDialog] = useState<'edit' | 'off'>();
+  const edit = (): void => setDialog('edit');
+  const close = (): void => setDialog(undefined);
+  const isSet = backups.source !== 'none';
+  const action = enabled && backups.has_key && !isSet && { label: t('Set up backups'), open: edit };
+
+  return (
+    <Row name="backups" title={t('Backups')} action={action}>
+      <p>
+        {t('A copy of your customers, videos and keys in another place.')}{' '}
+        {!isSet && t('Done when the first one is complete.')}
+        {backups.source === 'studio' && t('They go to the bucket {bucket}.', { bucket: backups.bucket })}
+      </p>
+      <Warning name="backups" />
+      {!backups.has_key && (
+        <p>
+          {t('Backups need a key that encrypts them. The operator sets it in the configuration file, as')}{' '}
+          <code>backup.key_file</code>.
+        </p>
+      )}
+      {isSet && <KeyReminder />}
+      {backups.source === 'file' && <SetInFile overridden={backups.overridden} move={edit} />}
+      {backups.source === 'studio' && enabled && (
+        <div class="buttons">
+          <Action label={t('Change backups')} open={edit} />
+          <Action label={t('Turn off backups')} open={() => setDialog('off')} />
+        </div>
+      )}
+
+      {dialog === 'edit' && <BucketDialog close={close} />}
+      {dialog === 'off' && (
+        <FormDialog
+          title={t('Turn off backups?')}
+          submit={t('Turn off')}
+          destructive
+          save={() => change('DELETE', 'backups')}
+          close={close}
+        >
+          <p>
+            {t('No more backups are made, and your site forgets the bucket’s keys. The backups in the bucket stay.')}
+          </p>
+        </FormDialog>
+      )}
+    </Row>
+  );
+}
