@@ -43,6 +43,8 @@ type Base struct {
 	Conf, FileConf conf.Config
 	// IsRestart is true if players may have waited at the node's ports while it was built.
 	IsRestart bool
+	// AddedChains are those that this process did not have before Restart. No waiting player needs them.
+	AddedChains []model.ChainID
 
 	Version string
 	Log     *zap.Logger

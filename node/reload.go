@@ -38,8 +38,9 @@ type reloader struct {
 	level  zap.AtomicLevel
 	// read is the source's content at the start, with the changes applied since. It differs from running in what flags
 	// override.
-	read   conf.Config
-	hasRun bool // the node has been built before
+	read conf.Config
+	// lastBuilt has what the roles were last built with; nil before the first time.
+	lastBuilt *conf.Config
 
 	mu      sync.Mutex // guards the rest
 	running conf.Config

@@ -33,6 +33,20 @@ func (b *Base) awaitRestart(ctx context.Context) error {
 	return fmt.Errorf("the chains have changed: %w", ErrChanged)
 }
 
+// follow notes what the node was before; nil at the start of the process.
+func (b *Base) follow(before *conf.Config) {
+	b.IsRestart = before != nil || handover.Current() != nil
+	if before == nil {
+		return
+	}
+
+	for _, c := range b.Conf.Chains {
+		if !slices.ContainsFunc(before.Chains, func(was conf.Chain) bool { return was.ID == c.ID }) {
+			b.AddedChains = append(b.AddedChains, c.ID)
+		}
+	}
+}
+
 func portOf(addr string) string {
 	_, port, _ := net.SplitHostPort(addr) // validated
 	return port

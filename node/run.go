@@ -36,7 +36,6 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/obs"
-	"github.com/streamgate/streamgate/internal/process/handover"
 )
 
 // Role is a job that a node can have in the cluster.
@@ -176,8 +175,8 @@ func assemble(ctx context.Context, settings *reloader, log *zap.Logger, version 
 		return nil, err
 	}
 	base.FileConf = file
-	base.IsRestart = settings.hasRun || handover.Current() != nil
-	settings.hasRun = true
+	base.follow(settings.lastBuilt)
+	settings.lastBuilt = &c
 
 	for _, build := range build {
 		p, err := build(ctx, base)

@@ -40,17 +40,22 @@ func chainsFor(text string, roles []model.Role, sealed func(model.ChainID) []str
 		return "", err
 	}
 
+	lacksProviders := func(c conf.Chain) bool { return len(c.RPC) == 0 }
 	watches := slices.Contains(roles, model.WatcherRole)
-	if watches && !slices.ContainsFunc(chains, func(c conf.Chain) bool { return len(c.RPC) == 0 }) {
+	if watches && !slices.ContainsFunc(chains, lacksProviders) {
 		return text, nil // with the settings of later releases
 	}
 
 	for i, c := range chains {
-		switch {
-		case !watches:
-			chains[i].RPC, chains[i].Budgets, chains[i].Quorum = nil, nil, 0
-		case len(c.RPC) == 0 && sealed != nil:
+		if lacksProviders(c) && sealed != nil {
 			chains[i].RPC = sealed(c.ID)
+		}
+	}
+	chains = slices.DeleteFunc(chains, lacksProviders) // an owner has removed them
+
+	for i := range chains {
+		if !watches {
+			chains[i].RPC, chains[i].Budgets, chains[i].Quorum = nil, nil, 0
 		}
 	}
 	return FormatChains(chains)

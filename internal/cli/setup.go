@@ -177,7 +177,8 @@ func (s Site) paragraphs() []string {
 
 	if s.PayingAccount != "" {
 		out = append(out, fmt.Sprintf("The site pays the fees for passes from this account. Send it a little of each chain's coin:\n  %s\n"+
-			"Its daily limits, by chain: %s (origin.claims.daily_limits).", s.PayingAccount, strings.Join(c.Origin.Claims.DailyLimits, ", ")))
+			"Its daily limits, by chain: %s (origin.claims.daily_limits, or Setup in the studio).",
+			s.PayingAccount, strings.Join(c.Origin.Claims.DailyLimits, ", ")))
 	}
 	if c.ACME.Directory == "" && len(c.Edge.TrustedProxies) == 0 {
 		out = append(out, "Browsers must trust this CA, or they warn and refuse passkeys:\n  "+s.CA)

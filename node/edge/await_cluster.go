@@ -2,6 +2,7 @@ package edge
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/streamgate/streamgate/edge/playback"
@@ -15,10 +16,11 @@ const (
 	clusterPoll = 10 * time.Millisecond
 )
 
-// canDecide reports whether a starting edge has joined its cluster and knows every chain's head.
+// canDecide reports whether a starting edge has joined its cluster and knows the head of every chain that waiting players
+// may need.
 func (r *role) canDecide(views playback.Views) bool {
 	for _, c := range r.Chains {
-		if _, seen := views.Confirmed(c.ID); !seen {
+		if _, seen := views.Confirmed(c.ID); !seen && !slices.Contains(r.AddedChains, c.ID) {
 			return false
 		}
 	}

@@ -68,13 +68,26 @@ func (s settable) IsLive() bool { return len(s.shows.Running()) > 0 }
 
 func (s settable) SiteName() string { return s.siteNamer()() }
 
-func (s settable) GatedOn(chain model.ChainID) (title string, found bool) {
+func (s settable) WhyNeeded(chain model.ChainID) string {
 	for _, v := range s.catalog.Gated() {
 		if slices.Contains(s.catalog.Parsed(v.Gate).Chains(), chain) {
-			return cmp.Or(v.Title, string(v.ID)), true
+			return fmt.Sprintf("viewers of %.80q need this chain: change who may watch it, and any others like it, first",
+				cmp.Or(v.Title, string(v.ID)))
 		}
 	}
-	return "", false
+	if s.passes == nil {
+		return ""
+	}
+
+	// Stripe would go on charging for passes that nobody can deliver.
+	for _, c := range s.passes.Collections.List() {
+		renewals := s.cards.Renewals(c.Contract)
+		isSold := len(s.cards.OpenSales(c.Contract)) > 0 || renewals.Renewing > 0 || renewals.Stopping > 0
+		if c.Chain == chain && isSold {
+			return fmt.Sprintf("the pass %.80q on this chain is sold by card: end its prices and stop its renewals first", c.Name)
+		}
+	}
+	return ""
 }
 
 func (s settable) Store(next studio.Settings) error {

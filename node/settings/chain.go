@@ -72,8 +72,8 @@ func (s *Service) RemoveChain(ctx context.Context, id model.ChainID) (setup.Deta
 		next.Chains = slices.DeleteFunc(next.Chains, func(c studio.Chain) bool { return c.ID == id })
 
 		isGone := len(chainIn(next.Apply(s.file), id).RPC) == 0
-		if title, isUsed := s.node.GatedOn(id); isGone && isUsed {
-			return fault.New(op, fault.Conflict, "viewers of %.80q need this chain: change who may watch it, and any others like it, first", title)
+		if why := s.node.WhyNeeded(id); isGone && why != "" {
+			return fault.New(op, fault.Conflict, "%s", why)
 		}
 		return nil
 	}

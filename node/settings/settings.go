@@ -31,8 +31,8 @@ type Node interface {
 	Nodes(context.Context) ([]api.NodeFacts, error)
 	// IsLive reports whether a show is running.
 	IsLive() bool
-	// GatedOn returns the title of a video whose gate names a chain.
-	GatedOn(model.ChainID) (title string, found bool)
+	// WhyNeeded says what must change before a chain can be removed; empty if nobody would lose by that.
+	WhyNeeded(model.ChainID) string
 	SiteName() string
 
 	// Store keeps the settings durably.

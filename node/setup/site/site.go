@@ -19,6 +19,7 @@ import (
 	"github.com/streamgate/streamgate/chain/operator"
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/conf"
+	"github.com/streamgate/streamgate/internal/conf/studio"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/internal/storage/filelock"
@@ -109,7 +110,11 @@ func (a *attempt) check(ctx context.Context) []cli.Finding {
 
 // finish waits for the started node, and says what was made.
 func (a *attempt) finish(ctx context.Context, state cli.SiteState) (cli.Site, error) {
-	c := a.conf
+	c, err := studio.Effective(a.conf)
+	if err != nil {
+		return cli.Site{}, err
+	}
+
 	site := cli.Site{URL: cmp.Or(c.Site.URL, c.Edge.PublicURL), Studio: c.Origin.PublicURL, Config: a.files.Config, CA: c.Cluster.TLS.CA,
 		TokenFile: c.Origin.AdminTokenFile, State: state, Conf: c}
 

@@ -343,4 +343,28 @@ func TestRunningOriginMakesBackups(t *testing.T) {
 	if st := await(6); s.Health().BeganAnew {
 		t.Errorf("the next backup: %+v", st.Last)
 	}
+
+	// Backups at the former destination do not count for one that never answers, and that does not hold up the next.
+	asking := make(chan struct{})
+	moveTo := func(place string, open func(context.Context) (*backup.Archive, error)) {
+		if err := s.MoveTo(place, open); err != nil {
+			t.Fatal(err)
+		}
+	}
+	moveTo("silent", func(ctx context.Context) (*backup.Archive, error) {
+		close(asking)
+		<-ctx.Done()
+		return nil, ctx.Err()
+	})
+	if <-asking; s.Status().Last != nil || newService().Status().Last != nil {
+		t.Errorf("at a new destination: %+v", s.Status().Last)
+	}
+
+	other, _ := folder(t)
+	moveTo("other", func(ctx context.Context) (*backup.Archive, error) {
+		return backup.Open(ctx, backup.Config{Objects: other, Key: key}, true)
+	})
+	if st := await(8); st.Error != "" || st.Last == nil || s.Health().BeganAnew {
+		t.Errorf("at the next one: %+v", s.Health())
+	}
 }

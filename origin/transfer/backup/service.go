@@ -172,6 +172,11 @@ func (s *Service) make(ctx context.Context) {
 
 	var cfg ServiceConfig
 	s.change(func(st *Status) {
+		select {
+		case <-s.asked: // this backup also answers a request that came with its due time
+		default:
+		}
+
 		cfg, s.abort = s.cfg, abort
 		st.Run, st.Running, st.Error = st.Run+1, true, ""
 	})

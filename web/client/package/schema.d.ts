@@ -1980,7 +1980,7 @@ export interface paths {
          */
         put: operations["setChain"];
         post?: never;
-        /** Remove a chain that no gate names. This restarts the node's roles */
+        /** Remove a chain that no gate names, and on which nothing is sold by card. This restarts the node's roles */
         delete: operations["removeChain"];
         options?: never;
         head?: never;
