@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/chain/chains"
-	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/check"
 	"github.com/streamgate/streamgate/origin/events/alert"
@@ -122,7 +121,7 @@ func (f facts) whyLost(c chains.Chain) problem {
 		detail += " (" + strings.Join(slices.Compact(refusals), "; ") + ")"
 	}
 
-	if slices.ContainsFunc(f.settings.Chains, func(set conf.Chain) bool { return set.ID == c.ID && set.Guard != nil }) {
+	if f.isFromStudio(c.ID) {
 		return problem{detail, "check the key and the plan at the provider. An owner can enter another key or a second provider " +
 			"under Setup in the studio"}
 	}

@@ -216,6 +216,11 @@ func (f facts) inStudio(step, otherwise string) string {
 	return otherwise
 }
 
+// isFromStudio reports whether an owner has entered a chain's providers.
+func (f facts) isFromStudio(id model.ChainID) bool {
+	return slices.ContainsFunc(f.settings.Chains, func(c conf.Chain) bool { return c.ID == id && c.Guard != nil })
+}
+
 // problem is something that is wrong, with its remedy.
 type problem struct{ detail, remedy string }
 

@@ -11,9 +11,11 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/chain/chains"
+	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/check"
 	"github.com/streamgate/streamgate/internal/model/paystatus"
+	"github.com/streamgate/streamgate/internal/net/egress"
 	"github.com/streamgate/streamgate/origin/api"
 	"github.com/streamgate/streamgate/origin/shop/cards"
 	"github.com/streamgate/streamgate/origin/shop/mail"
@@ -88,6 +90,10 @@ func refuseKey(f *facts) {
 	f.cards.Unfulfilled = 1
 }
 
+func (f *facts) enterChainInStudio() {
+	f.settings.Chains = []conf.Chain{{ID: base, Guard: &egress.Guard{}}}
+}
+
 func refuseReads(f *facts) {
 	f.nodes[origin].Status.Warnings = []model.NotReady{{Part: "provider-reads-failing",
 		Reason: fmt.Sprintf("provider rpc.example.net of %v sends blocks, but cannot read contracts", f.chains[0])}}
@@ -96,7 +102,7 @@ func refuseReads(f *facts) {
 func TestFailedReadsAreRepeatedWithoutAViewer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f, reads := healthy(), 0
-		site := Site{Chains: f.chains, Nodes: func(context.Context) ([]api.NodeFacts, error) { return f.nodes, nil },
+		site := Site{Chains: f.chains, Settings: conf.Default, Nodes: func(context.Context) ([]api.NodeFacts, error) { return f.nodes, nil },
 			Admitted: func() []api.AdmittedNode { return nil }, ReadContract: func(context.Context, model.ChainID) { reads++ }}
 		lookForAMinute := func() {
 			for range 12 {
@@ -128,6 +134,12 @@ func TestEachCauseFailsOneCheckAndNamesItsRemedy(t *testing.T) {
 
 		"refused provider key": {cause: refuseKey, isPaused: true,
 			notOK: "chain failing, paying_account warning, cards warning, nodes warning", says: "rpc.example.net: Must be authenticated!"},
+		"refused key from the studio": {cause: func(f *facts) { f.enterChainInStudio(); refuseKey(f) }, isPaused: true,
+			notOK: "chain failing, paying_account warning, cards warning, nodes warning", says: "under Setup in the studio"},
+		"no money yet on the first day": {cause: func(f *facts) { f.enterChainInStudio(); f.account().Balance = wei(0) },
+			notOK: "paying_account warning", says: "before the first pass"},
+		"no money left for a pass from the studio": {notOK: "paying_account failing", says: "buyers get no passes",
+			cause: func(f *facts) { f.enterChainInStudio(); f.account().Balance = wei(0); f.account().Roles.Read = 1 }},
 		"one of two providers fails": {cause: func(f *facts) { f.warn("provider-down", origin) }, notOK: "chain warning", says: "mend provider-down"},
 		"slow chain":                 {cause: func(f *facts) { f.nodes[origin].Status.Chains[0].Age = time.Minute }},
 		"provider reads no contract": {cause: refuseReads, isPaused: true, notOK: "chain failing, cards warning, nodes warning", says: "eth_call"},

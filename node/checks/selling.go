@@ -47,6 +47,10 @@ func (f facts) checkAccount() alert.Finding {
 	for _, s := range f.payments.Chains {
 		for _, w := range s.Warnings {
 			p := problem{w.Says, w.Fix}
+			isNextStep := w.Code == paystatus.AccountEmpty && f.hasNoPassYet(s)
+			if isNextStep {
+				p.detail = "the paying account needs money before the first pass can be created"
+			}
 			if len(f.payments.Chains) > 1 {
 				p.detail = fmt.Sprintf("on chain %d, %s", s.Chain, w.Says)
 			}
@@ -56,7 +60,7 @@ func (f facts) checkAccount() alert.Finding {
 			isChainsFault := (!isFollowed || f.isCatchingUp) && slices.Contains(needChain, w.Code)
 			isHeldUp = isHeldUp || isChainsFault
 
-			if summary, fails := stopsPasses[w.Code]; fails && !isChainsFault {
+			if summary, fails := stopsPasses[w.Code]; fails && !isChainsFault && !isNextStep {
 				failures = append(failures, p)
 				summaries = append(summaries, summary)
 			} else {
@@ -87,6 +91,11 @@ func (f facts) checkAccount() alert.Finding {
 		return untried(name, "the account has not been read yet")
 	}
 	return ok(name, "the paying account covers the chain’s fees", strings.Join(balances, "; "))
+}
+
+// hasNoPassYet reports whether an owner is still setting up a chain, so that no buyer depends on its account.
+func (f facts) hasNoPassYet(s paystatus.Status) bool {
+	return f.isFromStudio(s.Chain) && s.Roles.Read == 0 && s.Roles.Unread == 0 && s.Waiting == 0
 }
 
 // cannotMint reports whether the origin fails to read a chain or to mint there. Checkouts count the money themselves.
