@@ -1,5 +1,6 @@
 // One step in the list, and the parts that several steps share.
 import type { ComponentChildren, JSX } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import { sentence } from '../errors';
 import { t } from '../lang';
 import { to } from '../route';
@@ -21,13 +22,25 @@ export function Row({ name, title, action, children }: RowProps): JSX.Element {
   const { isDone = false, check } = steps[index] ?? {};
   const isNext = index === steps.findIndex((s) => !s.isDone);
 
+  // The button disappears once the step is done, possibly while it has the focus.
+  const heading = useRef<HTMLHeadingElement>(null);
+  const hasAction = !!action;
+  useLayoutEffect(() => {
+    if (!hasAction) return undefined;
+    return () => {
+      setTimeout(() => document.activeElement === document.body && heading.current?.focus({ preventScroll: true }));
+    };
+  }, [hasAction]);
+
   return (
     <li class={isNext ? 'setup-step next' : 'setup-step'} data-name={name} data-done={String(isDone)}>
       <span class="setup-sign" role="img" aria-label={isDone ? t('Done') : t('Not done')}>
         {!isDone && index + 1}
       </span>
       <div class="setup-body">
-        <h3 tabIndex={-1}>{title}</h3>
+        <h3 ref={heading} tabIndex={-1}>
+          {title}
+        </h3>
         {check?.state === 'failing' && <Failure check={check} />}
         {children}
       </div>
