@@ -81,7 +81,11 @@ suites:
     all_cores: true
     run: |
       PATH=$(proto/tools.sh):$PATH
-      test/runner/unit.sh not-concurrent
+      if [ -z "$CI" ] || [ -n "$PKGS" ]; then exec test/runner/unit.sh not-concurrent; fi
+      # The slow transcoding tests would take CI beyond its 45 minutes.
+      test/runner/unit.sh neither || failed=yes
+      test/runner/unit.sh transcoding -short
+      [ -z "$failed" ]
 
   - name: test-unit-main
     about: the tests of every package, but only the fast ones of those that transcode most

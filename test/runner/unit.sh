@@ -20,6 +20,7 @@ select_set() {
 	transcoding) grep -E "^$module/($transcoding)" ;;
 	not-transcoding) grep -vE "^$module/($transcoding)" ;;
 	not-concurrent) grep -vE "^$module/($concurrent)" ;;
+	neither) grep -vE "^$module/($concurrent|$transcoding)" ;;
 	race) grep -E "^$module/($concurrent|$money)" ;;
 	*) return 1 ;;
 	esac
