@@ -44,6 +44,7 @@ describe('the steps', () => {
 
   it('are not done while their check fails', () => {
     expect(left({ checks: [...complete.checks, { name: 'chain', state: 'failing' }] })).toEqual(['chain']);
+    expect(headingOf(steps({ checks: [{ name: 'chain', state: 'failing' }] }))).toBe('Something needs your attention');
   });
 
   it('wait for the first backup', () => {

@@ -10,6 +10,9 @@ const daysToCover = 2;
 /** With money for fewer sales, the origin counts the account as empty. */
 const lastSales = 5;
 
+/** Above so many sales, more money would change nothing that an owner can see. */
+const plenty = 1e6;
+
 /** The reserve only pays for taking passes back. The result is negative below it. */
 const spendable = (f: Funds): number => Number(f.balance_wei ?? 0) - Number(f.reserve_wei ?? 0);
 
@@ -20,7 +23,7 @@ const secondDigitOf = (n: number): number => 10 ** Math.max(Math.floor(Math.log1
 export function suggestedAmount(f: Funds): number {
   const limit = Number(f.daily_limit_wei);
   const isLow = spendable(f) < limit || salesCovered(f) < lastSales;
-  if (!f.balance_wei || !isLow) return 0;
+  if (!f.balance_wei || !isLow || (Number(f.pass_cost_wei) > 0 && salesCovered(f) > plenty)) return 0;
 
   const perDay = Math.max(limit, lastSales * Number(f.pass_cost_wei ?? 0));
   const missing = daysToCover * perDay - spendable(f);
@@ -39,5 +42,5 @@ export function salesCovered(f: Funds, added = 0): number {
 export function salesInWords(n: number): string {
   if (n === 0) return t('no sales');
   if (n === Number.POSITIVE_INFINITY) return t('any number of sales');
-  return n > 1e6 ? t('over a million sales') : t('about {n} sales', { n });
+  return n > plenty ? t('over a million sales') : t('about {n} sales', { n });
 }

@@ -12,11 +12,17 @@ import { PageContext } from './context';
 import { useFacts } from './facts';
 import { MailStep } from './mail';
 import { PasskeyStep } from './passkey';
-import { headingOf, stepsOf } from './steps';
+import { hasFailure, headingOf, type Step, stepsOf } from './steps';
 
 export function SetupPage(): JSX.Element {
   if (useIsOwner()) return <Checklist />;
   return <EmptyState sign="no" title={t('Only owners can set up the site')} />;
+}
+
+function adviceFor(steps: Step[]): string {
+  if (hasFailure(steps)) return t('The list says what has failed, and you can repair it there.');
+  if (steps.every((s) => s.isDone)) return t('Come back here to replace a key or to top up the paying account.');
+  return t('You can upload videos meanwhile, and publish free ones.');
 }
 
 function Checklist(): JSX.Element {
@@ -31,11 +37,7 @@ function Checklist(): JSX.Element {
       <div class="head">
         <div>
           <h1>{headingOf(steps)}</h1>
-          <p>
-            {done < steps.length
-              ? t('You can upload videos meanwhile, and publish free ones.')
-              : t('Come back here to replace a key or to top up the paying account.')}
-          </p>
+          <p>{adviceFor(steps)}</p>
           {!facts.setup.restarting && <Fault error={error} />}
         </div>
       </div>

@@ -7,7 +7,7 @@ import { useIsOwner, Who } from '../signin/who';
 import { Ring } from '../ui/bits';
 import { useLoad } from '../use';
 import { useFacts } from './facts';
-import { headingOf, type Setup, stepsOf } from './steps';
+import { hasFailure, headingOf, type Setup, stepsOf } from './steps';
 
 function wasDismissed(key: string): boolean {
   try {
@@ -45,7 +45,7 @@ function StepsLeft({ dismiss }: { dismiss: () => void }): JSX.Element | null {
   const { facts } = useFacts(60_000);
   const steps = facts ? stepsOf(facts) : [];
   const done = steps.filter((s) => s.isDone).length;
-  if (done === steps.length) return null;
+  if (done === steps.length || hasFailure(steps)) return null; // a failure has its banner
 
   return (
     <section class="notice setup-prompt lower" aria-label={t('Setup')}>

@@ -57,8 +57,13 @@ export function stepsOf({ setup, checks, payments, cards, logins }: Facts): Step
   return logins ? [...steps, step('passkey', hasSpare(logins))] : steps;
 }
 
+/** Whether something that was set up has stopped working. */
+export const hasFailure = (steps: Step[]): boolean => steps.some((s) => s.check?.state === 'failing');
+
 /** Says how many steps are left. */
 export function headingOf(steps: Step[]): string {
+  if (hasFailure(steps)) return t('Something needs your attention');
+
   const left = steps.filter((s) => !s.isDone);
   if (left.length === 0) return t('Your site is set up');
   if (left.length === 1) return t('One step is left before you sell');

@@ -1,1 +1,0 @@
-import{kt as e}from"./frame-PAsWy9L_.js";var t=t=>Date.parse(t)-Date.now()>e/2*1e3;export{t};

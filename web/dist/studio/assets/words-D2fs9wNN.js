@@ -1,0 +1,1 @@
+import{un as e}from"./frame-qvnkpQRs.js";var t=t=>/^[a-z]+ /.test(t)?e(t):t;export{t};
