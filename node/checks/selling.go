@@ -117,7 +117,7 @@ func (f facts) checkCards(others []alert.Finding) alert.Finding {
 	h := f.cards
 	if h == nil || h.Account == nil {
 		return finding(name, check.Off, "nothing is sold by card", problem{"no Stripe account is connected",
-			"an owner connects one under Passes in the studio, or with 'streamgate cards connect' (docs/cards.md)"})
+			"an owner connects one under Setup in the studio, or with 'streamgate cards connect' (docs/cards.md)"})
 	}
 
 	atStripe := problem{h.Problem, "correct this in Stripe's dashboard. If the key is the cause, an owner connects a new one " +

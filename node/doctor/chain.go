@@ -6,6 +6,7 @@ import (
 	"context"
 	"fmt"
 	"math"
+	"strings"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -116,7 +117,11 @@ func checkMethods(ctx context.Context, client *rpc.Client, head rpc.Header, what
 func TryChain(ctx context.Context, c conf.Chain) error {
 	for _, f := range checkChain(ctx, c) {
 		if !f.OK {
-			return fault.New("node/doctor.TryChain", fault.Invalid, "%s", f.Says)
+			host, cause, _ := strings.Cut(f.Says, ": ")
+			if !strings.Contains(cause, host) {
+				cause = f.Says
+			}
+			return fault.New("node/doctor.TryChain", fault.Invalid, "%s", cause)
 		}
 	}
 	return nil

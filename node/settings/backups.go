@@ -73,13 +73,13 @@ func readBucket(in setup.BucketEntry) (studio.Bucket, error) {
 
 	switch {
 	case !bucketName.MatchString(b.Name):
-		return b, invalid("/bucket", "want only the bucket's name, such as films-backups")
+		return b, invalid("/bucket", "enter only the bucket's name, such as films-backups")
 	case !regionName.MatchString(b.Region):
-		return b, invalid("/region", "want the region's code, such as eu-central-1")
+		return b, invalid("/region", "enter the region's code, such as eu-central-1")
 	case len(b.AccessKey)+len(b.SecretKey) > maxText:
-		return b, invalid("/secret_key", "want at most %d characters", maxText)
+		return b, invalid("/secret_key", "enter at most %d characters", maxText)
 	case len(b.Prefix) > maxText || objects.Check(b.URL()) != nil:
-		return b, invalid("/prefix", "want a folder of letters, digits and hyphens, such as backups/films")
+		return b, invalid("/prefix", "enter a folder of letters, digits and hyphens, such as backups/films")
 	}
 
 	var err error
@@ -97,7 +97,7 @@ func readEndpoint(text, bucket string) (string, error) {
 		text = "https://" + text
 	}
 
-	bad := invalid("/endpoint", "want the server's address, such as https://s3.example.net")
+	bad := invalid("/endpoint", "enter the server's address, such as https://s3.example.net")
 	u, err := url.Parse(text)
 	if err != nil || len(text) > maxText || u.Hostname() == "" || u.User != nil || u.RawQuery != "" {
 		return "", bad
@@ -119,9 +119,9 @@ func completeKeys(b, saved *studio.Bucket) error {
 	case keepsKeys:
 		return invalid("/secret_key", "enter both keys again, because the endpoint or the bucket has changed")
 	case b.AccessKey == "":
-		return invalid("/access_key", "missing")
+		return invalid("/access_key", "enter the access key")
 	case b.SecretKey == "":
-		return invalid("/secret_key", "missing")
+		return invalid("/secret_key", "enter the secret key")
 	}
 	return nil
 }

@@ -101,7 +101,7 @@ func putChain(next *studio.Settings, entry studio.Chain) error {
 // readProviders returns the URLs of some entries, and those that were typed by the number of their entry.
 func readProviders(entries []setup.ProviderEntry, saved []string) (all []string, typed map[int]string, _ error) {
 	if len(entries) == 0 || len(entries) > maxProviders {
-		return nil, nil, invalid("/providers", "want 1 to %d providers", maxProviders)
+		return nil, nil, invalid("/providers", "enter 1 to %d providers", maxProviders)
 	}
 
 	typed = map[int]string{}
@@ -120,7 +120,7 @@ func readProviders(entries []setup.ProviderEntry, saved []string) (all []string,
 		default:
 			address, ok := readURL(e.URL)
 			if !ok { // the text is not quoted, because it may be a key
-				return nil, nil, invalid(field+"/url", "want the provider's whole URL with its key, beginning with https:// or wss://")
+				return nil, nil, invalid(field+"/url", "enter the provider's whole URL with its key, beginning with https:// or wss://")
 			}
 			urls, typed[i] = []string{address}, address
 		}
@@ -158,7 +158,7 @@ func (s *Service) readLimit(id model.ChainID, in setup.ChainEntry, saved string)
 
 	wei, ok := evm.ParseCoins(text)
 	if !ok || wei.Sign() == 0 {
-		return "", invalid("/daily_limit", "want an amount of the chain's coin above 0, with a decimal point, such as 0.01")
+		return "", invalid("/daily_limit", "enter an amount of the chain's coin above 0, with a decimal point, such as 0.01")
 	}
 
 	inFile, _ := s.file.Origin.Claims.Limits() // validated

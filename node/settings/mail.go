@@ -38,7 +38,7 @@ func (s *Service) SetMail(ctx context.Context, in setup.MailEntry) (setup.Detail
 			return err
 		}
 		if _, err := relay.Address(to); err != nil {
-			return invalid("/test_to", "want one email address")
+			return invalid("/test_to", "enter one email address")
 		}
 
 		detail["host"], detail["port"] = m.Host, strconv.Itoa(m.Port)
@@ -82,21 +82,21 @@ func readMail(in setup.MailEntry) (studio.Mail, error) {
 
 	switch {
 	case notAnAddress != nil && !hostName.MatchString(m.Host):
-		return m, invalid("/host", "want only the server's name, such as smtp.example.net, without a port or smtp://")
+		return m, invalid("/host", "enter only the server's name, such as smtp.example.net, without a port or smtp://")
 	case m.Port < 1 || m.Port > 65535:
-		return m, invalid("/port", "want a port from 1 to 65535, usually 587 or 465")
+		return m, invalid("/port", "enter a port from 1 to 65535, usually 587 or 465")
 	case m.Port == 465 && !m.ImplicitTLS:
 		return m, invalid("/implicit_tls", "port 465 begins with TLS")
 	case len(m.User) > maxText:
-		return m, invalid("/user", "want at most %d characters", maxText)
+		return m, invalid("/user", "enter at most %d characters", maxText)
 	case len(m.Password) > maxText:
-		return m, invalid("/password", "want at most %d characters", maxText)
+		return m, invalid("/password", "enter at most %d characters", maxText)
 	case m.User == "" && m.Password != "":
-		return m, invalid("/user", "missing, but there is a password")
+		return m, invalid("/user", "enter the user name for this password")
 	case err != nil || len(m.From) > maxText:
-		return m, invalid("/from", "want one email address")
+		return m, invalid("/from", "enter one email address")
 	case m.DailyLimit < 0:
-		return m, invalid("/daily_limit", "want more than 0")
+		return m, invalid("/daily_limit", "enter a number above 0")
 	}
 	return m, nil
 }
@@ -107,7 +107,7 @@ func passwordFor(m studio.Mail, saved *studio.Mail) (string, error) {
 	case m.Password != "" || m.User == "":
 		return m.Password, nil
 	case saved == nil || saved.Password == "":
-		return "", invalid("/password", "missing, but there is a user name")
+		return "", invalid("/password", "enter the password for this user name")
 	case saved.Host != m.Host || saved.Port != m.Port || saved.User != m.User:
 		return "", invalid("/password", "enter the password again, because the server, the port or the user name has changed")
 	}
