@@ -21,6 +21,8 @@ func (b *Base) Restart() {
 
 // awaitRestart is the service that ends the node's run for Restart.
 func (b *Base) awaitRestart(ctx context.Context) error {
+	handover.CloseHeld() // the roles have taken what the last restart held for them
+
 	select {
 	case <-ctx.Done():
 		return nil

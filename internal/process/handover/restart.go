@@ -34,6 +34,17 @@ func Hold(isWanted func(addr string) bool) {
 	}
 }
 
+// CloseHeld closes the held sockets that nobody has listened at again, because they would swallow packets.
+func CloseHeld() {
+	own.mu.Lock()
+	defer own.mu.Unlock()
+
+	for _, f := range own.held {
+		_ = f.Close() // it has no data of ours
+	}
+	clear(own.held)
+}
+
 func (s *ownSockets) keep(key socketKey, socket syscall.Conn) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
