@@ -99,7 +99,8 @@ func (r Restored) text(isService bool) string {
 		text += "Deletion is on hold, because the bucket may have newer content. It lasts until you run 'streamgate storage release' (docs/runbooks/older-database.md).\n"
 	}
 	if r.BackupsOff {
-		return text + "Its backups are off. Unless it is only a test copy, set backup.url in its configuration.\n"
+		return text + "Its backups are off. Unless it is only a test copy, set backup.url in its configuration,\n" +
+			"or enter a bucket under Setup in the studio.\n"
 	}
 	return text + "Run 'streamgate doctor': changes to the systemd unit are not restored, and backups to a folder need one.\n"
 }

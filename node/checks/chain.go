@@ -2,6 +2,7 @@ package checks
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -9,6 +10,7 @@ import (
 	"github.com/streamgate/streamgate/chain/chains"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/check"
+	"github.com/streamgate/streamgate/origin/api"
 	"github.com/streamgate/streamgate/origin/events/alert"
 )
 
@@ -69,7 +71,26 @@ func (f facts) followsAllChains() bool {
 	})
 }
 
+// chainsThatAreGone returns a problem for each chain that published videos need, and that no node follows any more.
+func (f facts) chainsThatAreGone() (out []problem) {
+	if f.stock == nil || f.isStarting() { // its watcher may not have joined yet
+		return nil
+	}
+
+	remedy := f.inStudio("adds the chain again", "add it to chains[]; or, if owners had entered it in the studio, set origin.studio_setup again")
+	for _, id := range slices.Sorted(maps.Keys(f.stock.lacking)) {
+		isWatched := slices.ContainsFunc(f.nodes, func(n api.NodeFacts) bool { return slices.Contains(n.Chains, id) })
+		if !isWatched {
+			out = append(out, problem{fmt.Sprintf("%.100q needs chain %d, which is not set up", f.stock.lacking[id], id), remedy})
+		}
+	}
+	return out
+}
+
 func (f facts) checkChain() alert.Finding {
+	if gone := f.chainsThatAreGone(); len(gone) > 0 {
+		return finding(check.Chain, check.Failing, "published videos need a chain that is not set up, so nobody can watch them", gone...)
+	}
 	if len(f.chains) == 0 {
 		return finding(check.Chain, check.Off, "no chain is set up, so there are no passes",
 			problem{"no chain is configured", f.inStudio("chooses one", "add a chain and its provider to chains[] (docs/chains.md)")})

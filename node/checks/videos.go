@@ -3,9 +3,13 @@ package checks
 import (
 	"context"
 	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
 	"sync/atomic"
 	"time"
 
+	"github.com/streamgate/streamgate/chain/chains"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/check"
@@ -38,6 +42,7 @@ type Content interface {
 type Library struct {
 	Catalog Catalog
 	Content Content
+	Chains  []chains.Chain // of this origin
 
 	last atomic.Pointer[stock]
 }
@@ -46,6 +51,8 @@ type Library struct {
 type stock struct {
 	stored  int      // visible videos that have content
 	missing []string // the titles of those that should have it
+	// lacking has the chains that visible videos need and the origin lacks, each with the title of one such video.
+	lacking map[model.ChainID]string
 }
 
 // Run searches until ctx ends.
@@ -60,7 +67,7 @@ func (l *Library) Run(ctx context.Context) error {
 		pause := searchAgain
 		if found, err := l.search(ctx); err == nil { // the check of the nodes reports a database that fails
 			l.last.Store(&found)
-			if len(found.missing) == 0 {
+			if len(found.missing) == 0 && len(found.lacking) == 0 {
 				pause = searchEvery
 			}
 		}
@@ -89,8 +96,11 @@ func (l *Library) search(ctx context.Context) (found stock, err error) {
 		hasBlocks[id] = true
 	}
 
+	gated := l.Catalog.Gated()
+	found.lacking = l.lackingChains(gated)
+
 	suspects := 0
-	for _, v := range l.Catalog.Gated() {
+	for _, v := range gated {
 		switch {
 		case !v.Visible:
 		case hasBlocks[v.ID]:
@@ -107,6 +117,27 @@ func (l *Library) search(ctx context.Context) (found stock, err error) {
 		}
 	}
 	return found, nil
+}
+
+// chainInGate finds the chains of a stored gate. The parser refuses a gate whose chain is unknown.
+var chainInGate = regexp.MustCompile(`"chain":\s*(\d+)`)
+
+func (l *Library) lackingChains(videos []catalog.Gated) map[model.ChainID]string {
+	lacking, seen := map[model.ChainID]string{}, map[string]bool{}
+	for _, v := range videos {
+		if !v.Visible || v.Test || seen[string(v.Gate)] {
+			continue
+		}
+		seen[string(v.Gate)] = true
+
+		for _, match := range chainInGate.FindAllSubmatch(v.Gate, -1) {
+			id, _ := strconv.ParseUint(string(match[1]), 10, 64) // it was checked when the gate was set
+			if !slices.ContainsFunc(l.Chains, func(c chains.Chain) bool { return c.ID == model.ChainID(id) }) {
+				lacking[model.ChainID(id)] = v.Title
+			}
+		}
+	}
+	return lacking
 }
 
 // isMissing looks closer, because announced videos and running shows have no blocks of their own either.

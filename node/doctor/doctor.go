@@ -6,6 +6,7 @@ import (
 	"context"
 	"fmt"
 	"net"
+	"os"
 	"time"
 
 	"github.com/streamgate/streamgate/edge/listener"
@@ -35,9 +36,7 @@ func Check(ctx context.Context, c conf.Config) []cli.Finding {
 		checkPort("actor port", c.Cluster.ActorAddr, false), checkPort("admin port", c.Admin.Addr, false),
 	}
 	out = append(out, checkNodeRoles(c)...)
-	if unread != nil {
-		out = append(out, bad("setup from the studio", "the node does not start until it can read this file", "%s", fault.Detail(unread)))
-	}
+	out = append(out, checkStudioSetup(c, unread)...)
 
 	if c.Has(model.OriginRole) {
 		out = append(out, checkOrigin(ctx, c)...)
@@ -84,6 +83,21 @@ func Check(ctx context.Context, c conf.Config) []cli.Finding {
 		site = checkSite(ctx, c, out)
 	}
 	return append(addPermissions(ctx, c, append(nameSettings(out), checkSettings(c)...)), site...)
+}
+
+// checkStudioSetup reports entries from the studio that the node cannot read, or ignores.
+func checkStudioSetup(c conf.Config, unread error) []cli.Finding {
+	const what = "setup from the studio"
+	if unread != nil {
+		return []cli.Finding{bad(what, "the node does not start until it can read this file (docs/setup.md#if-the-file-is-damaged)",
+			"%s", fault.Detail(unread))}
+	}
+
+	if _, err := os.Stat(studio.Path(c)); err == nil && !c.HasStudioSetup() {
+		return []cli.Finding{warn(what, "set origin.studio_setup, or delete "+studio.Path(c)+" once the configuration has all of it",
+			"owners have entered providers, email or backups, which are not used")}
+	}
+	return nil
 }
 
 // checkOutside checks a node that only connects to the origins.

@@ -24,7 +24,7 @@ func checkOrigin(ctx context.Context, c conf.Config) []cli.Finding {
 		checkSecret("admin token", c.Origin.AdminTokenFile), checkSecret("master key", c.Origin.MasterKeyFile),
 		checkPublicCertificate("origin certificate", c, c.Origin.TLS), checkPort("origin port", c.Origin.Addr, false),
 		checkAudit(c.Origin.AuditKeep), checkCustomersPasskeys(ctx, c), checkStudioPasskeys(c.Origin)},
-		checkStorage(ctx, c, answerWithin), checkBackupsOn(c.Backup), checkOriginSettings(c), checkIngest(c.Origin),
+		checkStorage(ctx, c, answerWithin), checkBackupsOn(c), checkOriginSettings(c), checkIngest(c.Origin),
 		checkAV1(ctx, c.Origin), checkPayments(ctx, c), checkMail(ctx, c.Origin))
 }
 
@@ -83,9 +83,14 @@ func checkOriginSettings(c conf.Config) []cli.Finding {
 }
 
 // checkBackupsOn warns of an origin without backups. checkStorage checks the place of those that are on.
-func checkBackupsOn(b conf.Backup) []cli.Finding {
+func checkBackupsOn(c conf.Config) []cli.Finding {
+	b := c.Backup
 	if b.URL != "" {
 		return nil
+	}
+	if c.Origin.StudioSetup && b.KeyFile != "" {
+		return []cli.Finding{warn("backups", "enter a bucket under Setup in the studio, or set backup.url (docs/runbooks/restore.md)",
+			"backups are off")}
 	}
 
 	missing := "backup.url"

@@ -18,7 +18,8 @@ func TestUnsetAuditRetentionIsAWarning(t *testing.T) {
 }
 
 func TestMissingBackupsAreAWarning(t *testing.T) {
-	if off, on := checkBackupsOn(conf.Backup{}), checkBackupsOn(conf.Backup{URL: "/backups"}); len(off) != 1 || !off[0].Warning || len(on) != 0 {
+	off, on := checkBackupsOn(conf.Config{}), checkBackupsOn(conf.Config{Backup: conf.Backup{URL: "/backups"}})
+	if len(off) != 1 || !off[0].Warning || len(on) != 0 {
 		t.Errorf("off: %+v, on: %+v", off, on)
 	}
 }

@@ -84,7 +84,7 @@ func paymentsOn(chain model.ChainID) string { return fmt.Sprintf("payments on %d
 func checkBalance(s paystatus.Status, readErr error) []cli.Finding {
 	what := fmt.Sprintf("balance on %d", s.Chain)
 	if readErr != nil {
-		return []cli.Finding{bad(what, "check that a provider in chains[].rpc can be reached from here",
+		return []cli.Finding{bad(what, "check that a provider in chains[].rpc, or under Setup in the studio, can be reached from here",
 			"%s cannot be read: %s", s.Account, fault.Detail(readErr))}
 	}
 	return findingsOf(what, paymonitor.Rules{Status: s}.CheckBalance(time.Now()), s.Account+" has "+s.DescribeBalance())

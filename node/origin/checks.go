@@ -26,6 +26,7 @@ func (r *role) buildChecks() (err error) {
 	site.Settings = r.settings.Effective
 
 	site.Library.Catalog, site.Library.Content = r.catalog, r.store
+	site.Library.Chains = r.Chains
 	r.parts.AddService("search for videos without content", site.Library.Run)
 
 	o := r.Conf.Origin

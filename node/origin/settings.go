@@ -79,6 +79,12 @@ func (s settable) WhyNeeded(chain model.ChainID) string {
 		return ""
 	}
 
+	for _, status := range s.passes.Payments.Status().Chains {
+		if status.Chain == chain && status.OpenLinks > 0 {
+			return fmt.Sprintf("claim links of passes on this chain are unused (%d), and would stop working: cancel them first", status.OpenLinks)
+		}
+	}
+
 	// Stripe would go on charging for passes that nobody can deliver.
 	for _, c := range s.passes.Collections.List() {
 		renewals := s.cards.Renewals(c.Contract)

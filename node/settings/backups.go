@@ -69,7 +69,7 @@ func (s *Service) RemoveBackups(ctx context.Context) (setup.Detail, error) {
 
 func readBucket(in setup.BucketEntry) (studio.Bucket, error) {
 	b := studio.Bucket{Region: strings.ToLower(strings.TrimSpace(in.Region)), Name: strings.TrimSpace(in.Bucket),
-		Prefix: strings.Trim(in.Prefix, "/ "), AccessKey: strings.TrimSpace(in.AccessKey), SecretKey: strings.TrimSpace(in.SecretKey)}
+		Prefix: strings.Trim(in.Prefix, "/ "), AccessKey: unwrap(in.AccessKey), SecretKey: unwrap(in.SecretKey)}
 
 	switch {
 	case !bucketName.MatchString(b.Name):
@@ -89,7 +89,7 @@ func readBucket(in setup.BucketEntry) (studio.Bucket, error) {
 
 // readEndpoint accepts what providers show: a bare host, or a URL that ends in the bucket's name.
 func readEndpoint(text, bucket string) (string, error) {
-	text = strings.TrimSpace(text)
+	text = unwrap(text)
 	if text == "" {
 		return "", nil
 	}

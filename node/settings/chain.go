@@ -6,7 +6,9 @@ import (
 	"fmt"
 	"maps"
 	"net/url"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"unicode"
@@ -138,9 +140,8 @@ func readProviders(entries []setup.ProviderEntry, saved []string) (all []string,
 	return all, typed, nil
 }
 
-// readURL accepts a URL as people paste it: with space or quotes around it.
 func readURL(text string) (string, bool) {
-	text = strings.TrimFunc(text, func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(`"'“”`, r) })
+	text = unwrap(text)
 	u, err := url.Parse(text)
 	if err != nil || len(text) > maxText || u.Hostname() == "" || strings.ContainsFunc(text, unicode.IsSpace) {
 		return "", false
@@ -180,13 +181,34 @@ func testProviders(ctx context.Context, chain conf.Chain, typed map[int]string) 
 		one.RPC = []string{address}
 		tests.Go(func() {
 			if err := doctor.TryChain(ctx, one); err != nil {
-				failures[i] = invalid(fmt.Sprintf("/providers/%d/url", i), "the provider failed the test, so nothing was changed: %s", fault.Detail(err))
+				failures[i] = invalid(fmt.Sprintf("/providers/%d/url", i), "the provider failed the test, so nothing was changed: %s", explainProvider(err))
 			}
 		})
 	}
 
 	tests.Wait()
 	return cmp.Or(failures...)
+}
+
+var otherChain = regexp.MustCompile(`serves chain (\d+), not (\d+)`)
+
+// explainProvider puts the two usual slips into an owner's words.
+func explainProvider(err error) string {
+	text := fault.Detail(err)
+	if strings.Contains(text, "invalid character '<'") {
+		return "this address has a web page. Copy the endpoint's URL from it, which may be called HTTPS or RPC URL"
+	}
+
+	match := otherChain.FindStringSubmatch(text)
+	if match == nil {
+		return text
+	}
+
+	nameOf := func(digits string) string {
+		id, _ := strconv.ParseUint(digits, 10, 64) // we have printed it
+		return nameChain(conf.Chain{ID: model.ChainID(id)}).Name
+	}
+	return fmt.Sprintf("this URL is for %s, not for %s", nameOf(match[1]), nameOf(match[2]))
 }
 
 func checkPayingKey(file string) error {

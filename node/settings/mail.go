@@ -4,10 +4,13 @@ import (
 	"cmp"
 	"context"
 	"crypto/rand"
+	"crypto/tls"
 	"errors"
+	"net"
 	netmail "net/mail"
 	"net/netip"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -15,11 +18,19 @@ import (
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/conf/studio"
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/net/egress"
 	"github.com/streamgate/streamgate/origin/api/setup"
 	"github.com/streamgate/streamgate/origin/shop/mail/relay"
 )
 
-const submissionPort = 587
+const (
+	submissionPort = 587
+	// probeTLSWithin and testWithin together stay below a request's deadline.
+	probeTLSWithin = 4 * time.Second
+)
+
+// usualPorts are those whose kind of TLS is known.
+var usualPorts = []int{25, 465, 587, 2465, 2525, 2587}
 
 var hostName = regexp.MustCompile(`^[a-z0-9_]([a-z0-9_.-]{0,251}[a-z0-9])?$`)
 
@@ -43,9 +54,15 @@ func (s *Service) SetMail(ctx context.Context, in setup.MailEntry) (setup.Detail
 
 		detail["host"], detail["port"] = m.Host, strconv.Itoa(m.Port)
 		detail["from"] = m.From
-		m.Password, err = passwordFor(m, next.Mail)
+		if m.Password, err = passwordFor(m, next.Mail); err != nil {
+			return err
+		}
+
+		if in.ImplicitTLS == nil && !slices.Contains(usualPorts, m.Port) {
+			m.ImplicitTLS = beginsWithTLS(ctx, studio.Guard(s.file), m)
+		}
 		next.Mail = &m
-		return err
+		return nil
 	}
 	test := func(ctx context.Context, c conf.Config) error { return s.sendTest(ctx, c.Origin, to) }
 
@@ -67,7 +84,7 @@ func (s *Service) RemoveMail(ctx context.Context) (setup.Detail, error) {
 func readMail(in setup.MailEntry) (studio.Mail, error) {
 	m := studio.Mail{Host: strings.ToLower(strings.TrimSpace(in.Host)), Port: cmp.Or(in.Port, submissionPort),
 		User: strings.TrimSpace(in.User), From: strings.TrimSpace(in.From), DailyLimit: in.DailyLimit,
-		Password: strings.Trim(in.Password, "\r\n")}
+		Password: strings.TrimSpace(in.Password)}
 
 	m.ImplicitTLS = m.Port == 465 || m.Port == 2465 // for hosts that block the usual ports, providers also offer the second
 	if in.ImplicitTLS != nil {
@@ -99,6 +116,22 @@ func readMail(in setup.MailEntry) (studio.Mail, error) {
 		return m, invalid("/daily_limit", "enter a number above 0")
 	}
 	return m, nil
+}
+
+// beginsWithTLS reports whether a server answers a TLS handshake, whatever its certificate. It sends no secret.
+func beginsWithTLS(ctx context.Context, guard *egress.Guard, m studio.Mail) bool {
+	ctx, cancel := context.WithTimeout(ctx, probeTLSWithin)
+	defer cancel()
+
+	dialer := tls.Dialer{NetDialer: guard.Dialer(probeTLSWithin, true)}
+	conn, err := dialer.DialContext(ctx, "tcp", net.JoinHostPort(m.Host, strconv.Itoa(m.Port)))
+	if err != nil {
+		_, hasCertificate := errors.AsType[*tls.CertificateVerificationError](err)
+		return hasCertificate
+	}
+
+	_ = conn.Close() // nothing was sent
+	return true
 }
 
 // passwordFor returns the password of a new entry. The saved one goes to no other server, which would learn it.
@@ -140,8 +173,12 @@ func explainMail(ctx context.Context, err error) error {
 		return err
 	}
 	if ctx.Err() != nil {
-		return invalid("/port", failed+"the server does not answer. Many hosting companies block ports 25, 465 and 587: "+
+		return invalid("/port", failed+"the server does not answer. Check the port. Many hosting companies block ports 25, 465 and 587: "+
 			"ask yours to open the port, or try 2587 or 2525 if your provider has it")
+	}
+
+	if strings.Contains(failure.Reason, "does not support STARTTLS") {
+		return invalid("/port", failed+"the server offers no encryption on this port. Try 587 or 465")
 	}
 
 	field := "/host"

@@ -12,6 +12,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+	"unicode"
 
 	"github.com/streamgate/streamgate/chain/chains"
 	"github.com/streamgate/streamgate/internal/conf"
@@ -169,6 +170,11 @@ func errOverridden(setting string) error {
 
 func invalid(field, format string, args ...any) error {
 	return fault.At("node/settings", fault.Invalid, field, format, args...)
+}
+
+// unwrap removes the space and the quotes that people paste with a URL or a key.
+func unwrap(text string) string {
+	return strings.TrimFunc(text, func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(`"'“”`, r) })
 }
 
 // hide removes secrets from a server's words.

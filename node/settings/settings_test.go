@@ -3,6 +3,7 @@ package settings
 import (
 	"context"
 	"encoding/json"
+	"io"
 	"net"
 	"net/http"
 	"net/http/httptest"
@@ -268,4 +269,25 @@ func TestEndpointIsReadAsProvidersShowIt(t *testing.T) {
 			t.Errorf("%q: got %q, %v", typed, got, err)
 		}
 	}
+}
+
+func TestKindOfTLSIsTriedOnAnUnusualPort(t *testing.T) {
+	withTLS := httptest.NewTLSServer(http.NotFoundHandler())
+	defer withTLS.Close()
+	plain, _ := countConnections(t)
+	guard := studio.Guard(newSite(t, "127.0.0.0/8"))
+
+	for port, want := range map[int]bool{withTLS.Listener.Addr().(*net.TCPAddr).Port: true, plain.Port: false} {
+		if got := beginsWithTLS(t.Context(), guard, studio.Mail{Host: "127.0.0.1", Port: port}); got != want {
+			t.Errorf("got %v, want %v", got, want)
+		}
+	}
+}
+
+func TestProvidersDashboardIsToldFromItsEndpoint(t *testing.T) {
+	page := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "<html>") }))
+	defer page.Close()
+
+	_, err := New(newSite(t, "127.0.0.0/8"), studio.Settings{}, &fakeNode{}).SetChain(t.Context(), devChain, withProvider(page.URL))
+	wantRefusal(t, err, fault.Invalid, "/providers/0/url", "has a web page")
 }

@@ -118,3 +118,22 @@ func TestInvitationByAKeyConfirmsNobodyUntilTheOperatorRecoversTheOwner(t *testi
 		t.Errorf("after the recovery: %s", got)
 	}
 }
+
+func TestConfirmedOwnerVouchesForTheEditorWhomAnOldSessionInvited(t *testing.T) {
+	c := &clock{start}
+	a := opened(t, "o1", c)
+	ownersPasskey := joinByPasskey(t, a, Owner, 1)
+	old := signedInWith(t, a, ownersPasskey)
+	c.now = c.now.Add(time.Hour)
+
+	_, code, err := a.Invite(t.Context(), old, "Eva", Editor, 0)
+	must(t, err)
+	p, err := a.JoinWithPasskey(t.Context(), code, credential(2))
+	must(t, err)
+	_, err = a.ChangeMember(t.Context(), signedInWith(t, a, ownersPasskey), p.Member, nil, new(Owner))
+	must(t, err)
+
+	if got := a.Confirmation(signedInWith(t, a, p)); got != Confirmed {
+		t.Errorf("got %s", got)
+	}
+}

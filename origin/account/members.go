@@ -42,7 +42,7 @@ func (a *Accounts) Invite(ctx context.Context, by Caller, name string, role Role
 		Lineage: Lineage{Epoch: by.epoch}, ExpiresAt: by.Cap(a.cfg.Now().UTC().Truncate(time.Second).Add(life))}
 	a.mu.Lock()
 	if err = a.stillMay(by, need); err == nil {
-		e.Unvouched = !a.isConfirmed(by)
+		e.Unvouched = role == Owner && !a.isConfirmed(by) // for another role, the promotion decides
 		e, err = a.add(e)
 	}
 	a.mu.Unlock()

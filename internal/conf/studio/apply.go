@@ -32,9 +32,7 @@ func (s Settings) Apply(file conf.Config) conf.Config {
 		return file
 	}
 
-	allowed, _ := file.Origin.WebhookPrefixes() // validated
-	guard := &egress.Guard{Allowed: allowed, Setting: "origin.webhook_networks"}
-
+	guard := Guard(file)
 	c := file
 	c.Chains = s.chains(file, guard)
 	c.Origin.Claims = s.claims(c)
@@ -48,6 +46,12 @@ func (s Settings) Apply(file conf.Config) conf.Config {
 		c.Backup.Guard = guard
 	}
 	return c
+}
+
+// Guard returns the limit for the addresses that owners enter.
+func Guard(c conf.Config) *egress.Guard {
+	allowed, _ := c.Origin.WebhookPrefixes() // validated
+	return &egress.Guard{Allowed: allowed, Setting: "origin.webhook_networks"}
 }
 
 // chains joins both lists. An entry of the file without providers gets the studio's, and keeps its other settings.

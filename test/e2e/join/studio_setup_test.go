@@ -173,7 +173,7 @@ func TestSiteIsFinishedThroughTheAPIAndRestored(t *testing.T) {
 	m.awaitReady()
 
 	t.Log("the first chain restarts the roles, and the port never closes")
-	m.want(400, "serves chain 31337, not 8453", "PUT", "/v1/setup/chains/8453", entryOf(first))
+	m.want(400, "is for Dev chain, not for Base", "PUT", "/v1/setup/chains/8453", entryOf(first))
 	m.want(200, `"restarting":true`, "PUT", chainPath, entryOf(first))
 	wait.Eventually(t, "the roles have restarted", func(ctx context.Context) error {
 		conn, err := new(net.Dialer).DialContext(ctx, "tcp", m.ports.Addr(originPort))
@@ -206,7 +206,7 @@ func TestSiteIsFinishedThroughTheAPIAndRestored(t *testing.T) {
 	}
 	m.want(400, `"field":"/password"`, "PUT", "/v1/setup/mail", mailEntry("wrong-"+secretWord))
 	m.awaitCheck("mail", "off")
-	m.want(200, `"user":"ida@example.org"`, "PUT", "/v1/setup/mail", mailEntry("mail-"+secretWord))
+	m.want(200, `"user":"ida@example.org"`, "PUT", "/v1/setup/mail", mailEntry("mail-"+secretWord+" "))
 	m.awaitCheck("mail", "ok")
 	m.must("alerts", "set", "uwe@example.org")
 	m.want(202, "", "POST", "/v1/alerts:test", "")
@@ -250,6 +250,16 @@ func TestSiteIsFinishedThroughTheAPIAndRestored(t *testing.T) {
 	t.Log("a chain is removed only while no gate names it")
 	video := restored.publish(fmt.Sprintf(`{"any":[{"erc721":{"chain":%d,"contract":%q}}]}`, harness.ChainID, evm.Checksum(pass)))
 	restored.want(409, "need this chain", "DELETE", chainPath, "")
+
+	restored.stop()
+	restored.program = m.program.With("STREAMGATE_ORIGIN_STUDIO_SETUP=false")
+	restored.serve()
+	restored.awaitAnswer("/v1/checks", "set origin.studio_setup again")
+	restored.stop()
+	restored.program = m.program
+	restored.serve()
+	restored.awaitReady()
+
 	restored.want(204, "", "DELETE", "/v1/videos/"+url.PathEscape(video), "")
 	restored.want(200, `"chains":[]`, "DELETE", chainPath, "")
 	restored.awaitCheck("chain", "off")

@@ -1980,7 +1980,7 @@ export interface paths {
          */
         put: operations["setChain"];
         post?: never;
-        /** Remove a chain that no gate names, and on which nothing is sold by card. This restarts the node's roles */
+        /** Remove a chain that no gate, claim link or sale by card needs. This restarts the node's roles */
         delete: operations["removeChain"];
         options?: never;
         head?: never;
@@ -4011,11 +4011,11 @@ export interface components {
             host: string;
             /** @description 587 by default. */
             port?: number;
-            /** @description True by default on ports 465 and 2465. */
+            /** @description By default true on ports 465 and 2465, and false on 25, 587, 2525 and 2587. Other ports are tried. */
             implicit_tls?: boolean;
             /** @description Empty for a server that needs no login. */
             user?: string;
-            /** @description Without it, the saved one stays, unless the host, the port or the user changes. */
+            /** @description Space around it is removed. Without it, the saved one stays, unless the host, the port or the user changes. */
             password?: string;
             /** @description The sender's address. */
             from: string;

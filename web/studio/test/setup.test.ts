@@ -1,5 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { bucketEntryOf, bucketRequest, keepsKeys, keepsPassword, mailEntryOf, mailRequest } from '../src/setup/entries';
+import {
+  amountOf,
+  bucketEntryOf,
+  bucketRequest,
+  keepsKeys,
+  keepsPassword,
+  mailEntryOf,
+  mailRequest,
+} from '../src/setup/entries';
 import { salesCovered, salesInWords, suggestedAmount } from '../src/setup/funds';
 import { type Facts, headingOf, type Setup, stepsOf } from '../src/setup/steps';
 
@@ -130,5 +138,11 @@ describe('a request', () => {
   it('is forced only for an entry of the file', () => {
     expect(mailRequest(mail, mailEntryOf(mail))).toMatchObject({ force: false });
     expect(bucketRequest({ ...backups, source: 'file' }, bucketEntryOf(backups))).toMatchObject({ force: true });
+  });
+});
+
+describe('a daily limit', () => {
+  it('may have a decimal comma or its coin, but a thousands separator is not taken for a decimal point', () => {
+    expect([' 0,010', '0.05 ETH', '1,5', '1,000'].map(amountOf)).toEqual(['0.010', '0.05', '1.5', '1,000']);
   });
 });

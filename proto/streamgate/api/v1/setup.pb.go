@@ -755,11 +755,11 @@ type SetMailServerRequest struct {
 	Host  string                 `protobuf:"bytes,1,opt,name=host,proto3" json:"host,omitempty"`
 	// 587 by default.
 	Port *int32 `protobuf:"varint,2,opt,name=port,proto3,oneof" json:"port,omitempty"`
-	// True by default on ports 465 and 2465.
+	// By default true on ports 465 and 2465, and false on 25, 587, 2525 and 2587. Other ports are tried.
 	ImplicitTls *bool `protobuf:"varint,3,opt,name=implicit_tls,json=implicitTls,proto3,oneof" json:"implicit_tls,omitempty"`
 	// Empty for a server that needs no login.
 	User *string `protobuf:"bytes,4,opt,name=user,proto3,oneof" json:"user,omitempty"`
-	// Without it, the saved one stays, unless the host, the port or the user changes.
+	// Space around it is removed. Without it, the saved one stays, unless the host, the port or the user changes.
 	Password *string `protobuf:"bytes,5,opt,name=password,proto3,oneof" json:"password,omitempty"`
 	// The sender's address.
 	From string `protobuf:"bytes,6,opt,name=from,proto3" json:"from,omitempty"`

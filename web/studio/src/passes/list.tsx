@@ -11,6 +11,7 @@ import { useIsOwner, useMay } from '../signin/who';
 import { Failed, Fault, Skeleton } from '../ui/bits';
 import { useAct, useLoad } from '../use';
 import { CardTroubles } from './cardorders';
+import { ChainChoice } from './chainchoice';
 import { PassFigures } from './figures';
 import { Field, Picture, submit, useFollow } from './parts';
 import { type Collection, type Pass, type PassAt, pageOf, pathOf, type Schemas, same } from './pass';
@@ -146,9 +147,12 @@ function Create({ close }: { close: () => void }): JSX.Element {
   const [name, setName] = useState('');
   const [supply, setSupply] = useState('');
   const [lasts, setLasts] = useState(0);
+  const [chain, setChain] = useState<number>();
   const act = useAct();
-  const create = async (): Promise<void> =>
-    go(pageOf(await call<Collection>('POST', '/v1/passes', { name, supply: Number(supply), lasts_seconds: lasts })));
+  const create = async (): Promise<void> => {
+    const wanted = { name, supply: Number(supply), lasts_seconds: lasts, chain };
+    go(pageOf(await call<Collection>('POST', '/v1/passes', wanted)));
+  };
   return (
     <form class="panel pass-form lower" aria-label={t('New pass')} onSubmit={submit(() => act.run(create))}>
       <Field label={t('What is it called?')} value={name} set={setName} required maxLength={60} />
@@ -160,6 +164,7 @@ function Create({ close }: { close: () => void }): JSX.Element {
         note={t('Optional. Up to 100,000.')}
       />
       <Validity seconds={lasts} set={setLasts} />
+      <ChainChoice chain={chain} set={setChain} />
       <p class="buttons">
         <button type="submit" class="main" disabled={act.busy}>
           {t('Create pass')}

@@ -30,7 +30,8 @@ export function PassPage({ id, part }: { id: string; part: string }): JSX.Elemen
   const at = { chain: Number(chain), contract };
   const { data: pass, error, reload } = useLoad<Pass>(pathOf(at), 3_000);
   const [found] = useContracts(pass && !pass.collection ? [at] : []);
-  const payments = usePayments().filter((p) => p.chain === at.chain);
+  const allPayments = usePayments();
+  const payments = allPayments.filter((p) => p.chain === at.chain);
   const seesPeople = useMay('sessions:read');
   if (!pass && (absent(error) || !at.chain)) {
     const back = (
@@ -64,6 +65,11 @@ export function PassPage({ id, part }: { id: string; part: string }): JSX.Elemen
         </div>
       </div>
       {pass.collection && <PaymentNotices chains={payments} />}
+      {pass.collection && allPayments.length > 0 && payments.length === 0 && (
+        <Notice sign="cut" bad title={t('Your site no longer uses the chain of this pass')}>
+          {t('It cannot be given, sold or claimed until an owner adds chain {id} again.', { id: String(at.chain) })}
+        </Notice>
+      )}
       {pass.collection?.warning && (
         <Notice sign="idle" title={t('This pass is running out of room')}>
           {sentence(pass.collection.warning)}

@@ -10,6 +10,7 @@ import { CreatedBy, LinksAndSessions, type Maker, MoneyGrants, useCreators } fro
 import { type Key, Keys } from './keys';
 import { Recovery } from './recovery';
 import { type Hook, Webhooks } from './webhooks';
+import { Vouching } from '../setup/vouching';
 import type { Me } from '../types';
 import { useAct, useLoad } from '../use';
 import { useMay } from '../signin/who';
@@ -120,6 +121,7 @@ export function People({ me }: { me: Me }): JSX.Element {
                       does={() => change('DELETE', `/v1/members/${m.id}`, undefined, makerOf(m))} />
                   )}
                   {may && m.id !== me.id && <div class="recovery"><Recovery id={m.id} name={m.name} changed={changed} /></div>}
+                  {role?.of === m.id && role.to === 'owner' && m.role !== 'owner' && <Vouching />}
                   {role?.of === m.id && role.to !== m.role && <Confirm question={roleQuestion(makerOf(m).name, role.to)} yes={t('Change role')} close={() => setRole(undefined)} does={() => change('PATCH', `/v1/members/${m.id}`, { role: role.to }, role.to === 'owner' ? undefined : makerOf(m))} />}
                 </article>
               ))}
@@ -163,6 +165,7 @@ function Invite({ invited }: { invited: () => void }): JSX.Element {
         <p class="field"><label for="role">{t('Role')}</label><select id="role" value={role} onChange={(e) => setRole(e.currentTarget.value)}>{roles.map((r) => <option key={r} value={r}>{roleName(r)}</option>)}</select></p>
         <button type="submit" disabled={act.busy || !name.trim()}>{t('Create invitation')}</button>
       </form>
+      {role === 'owner' && <Vouching />}
       {made?.url && (
         <div class="notice up1">
           <div>

@@ -5,30 +5,42 @@ import type { components } from '../../../client/package/schema';
 import { call } from '../api';
 import { relative } from '../format';
 import { t } from '../lang';
-import { ConfirmButton, Copy, Fault } from '../ui/bits';
+import { Vouching } from '../setup/vouching';
+import { Confirm, Copy, Fault } from '../ui/bits';
 import { useAct } from '../use';
 
 type Link = components['schemas']['RecoveryLink'];
 
 export function Recovery({ id, name, changed }: { id: string; name: string; changed: () => void }): JSX.Element {
   const [link, setLink] = useState<Link>();
+  const [isAsked, setAsked] = useState(false);
   const act = useAct();
   const create = async (): Promise<void> => {
     setLink(await call<Link>('POST', `/v1/members/${id}:recover`, {}));
     changed();
   };
+  const question = t(
+    'Has {name} lost their passkey? This removes all their passkeys and signs them out. Whoever opens the link can act as them, so make sure who is asking.',
+    { name },
+  );
+
   return (
     <>
-      <ConfirmButton
-        class="plain flush"
-        label={t('Create a recovery link')}
-        question={t(
-          'Has {name} lost their passkey? This removes all their passkeys and signs them out. Whoever opens the link can act as them, so make sure who is asking.',
-          { name },
-        )}
-        yes={t('Create the link')}
-        does={() => void act.run(create)}
-      />
+      {isAsked ? (
+        <>
+          <Vouching />
+          <Confirm
+            question={question}
+            yes={t('Create the link')}
+            does={() => void act.run(create)}
+            close={() => setAsked(false)}
+          />
+        </>
+      ) : (
+        <button type="button" class="plain flush" onClick={() => setAsked(true)}>
+          {t('Create a recovery link')}
+        </button>
+      )}
       {link && (
         <div class="notice up1" role="status">
           <div>

@@ -7,6 +7,7 @@ import { roughly } from '../passes/pass';
 import { Copy } from '../ui/bits';
 import { change } from './change';
 import { useSetup } from './context';
+import { amountOf } from './entries';
 import { Field } from './field';
 import { FormDialog } from './form';
 import { salesCovered, salesInWords, suggestedAmount } from './funds';
@@ -108,7 +109,7 @@ function LimitDialog({ chain, close }: { chain: Chain; close: () => void }): JSX
   const save = (): Promise<Setup> =>
     change('PUT', `chains/${chain.id}`, {
       providers: chain.hosts.map((host) => ({ host })),
-      daily_limit: limit.trim().replace(',', '.'), // some phones' keypads have only a decimal comma
+      daily_limit: amountOf(limit),
     });
 
   return (

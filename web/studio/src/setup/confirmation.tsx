@@ -10,11 +10,17 @@ import { byPasskey } from '../signin/passkey';
 import { RefreshWho, Who } from '../signin/who';
 import { Fault } from '../ui/bits';
 import { useAct } from '../use';
-import { useSetup } from './context';
+import type { Logins } from './steps';
+
+interface Props {
+  logins: Logins | undefined;
+  /** Replaces the usual reason. */
+  why?: string;
+  confirmed: () => void;
+}
 
 /** A member can only sign in as themselves. The admin session has no passkey, so it becomes that of whoever signs in. */
-export function SignInAgain({ confirmed }: { confirmed: () => void }): JSX.Element {
-  const { logins } = useSetup();
+export function SignInAgain({ logins, why, confirmed }: Props): JSX.Element {
   const { wallet: address } = useContext(Who);
   const refreshWho = useContext(RefreshWho);
   const [found, setFound] = useState<Wallet[]>([]);
@@ -28,6 +34,10 @@ export function SignInAgain({ confirmed }: { confirmed: () => void }): JSX.Eleme
     return () => off.abort();
   }, [offersWallet]);
   if (!offersPasskey && !offersWallet) return <NotVouched />;
+
+  const usualReason = logins
+    ? t('This change needs a sign-in from the last 15 minutes.')
+    : t('A login link is not enough for this change. It needs an owner’s passkey or wallet.');
 
   const withPasskey = (): Promise<void> => byPasskey(logins?.passkeys.map((p) => p.credential_id));
   const withWallet = async (wallet: Wallet): Promise<void> => {
@@ -47,10 +57,7 @@ export function SignInAgain({ confirmed }: { confirmed: () => void }): JSX.Eleme
       <div>
         <b>{t('Confirm that it is you')}</b>
         <p>
-          {logins
-            ? t('This change needs a sign-in from the last 15 minutes.')
-            : t('A login link is not enough for this change. It needs an owner’s passkey or wallet.')}{' '}
-          {t('What you have typed stays.')}
+          {why ?? usualReason} {t('What you have typed stays.')}
         </p>
         {!offersPasskey && found.length === 0 && <p>{t('Open this page in a browser that has your wallet.')}</p>}
         <div class="buttons">

@@ -27,10 +27,11 @@ export function keepsPassword(saved: Mail, e: MailEntry): boolean {
 
 export function mailRequest(saved: Mail, e: MailEntry): object {
   const port = Number(e.port);
+  const isSameServer = port === saved.port && e.host.trim() === saved.host;
   return {
     host: e.host.trim(),
     port,
-    implicit_tls: port === saved.port ? saved.implicit_tls : undefined, // for a new port, the origin chooses
+    implicit_tls: isSameServer ? saved.implicit_tls : undefined, // otherwise the origin chooses
     user: e.user.trim(),
     password: e.password || undefined,
     from: e.from.trim(),
@@ -38,6 +39,12 @@ export function mailRequest(saved: Mail, e: MailEntry): object {
     test_to: e.testTo.trim(),
     force: saved.source === 'file',
   };
+}
+
+/** An amount as the API takes it. Some phones have only a decimal comma, but 1,000 is left for the origin to refuse. */
+export function amountOf(typed: string): string {
+  const number = typed.trim().replace(/\s*[a-z]+$/i, '');
+  return /^[1-9]\d{0,2},\d{3}$/.test(number) ? number : number.replace(',', '.');
 }
 
 export const bucketEntryOf = ({ endpoint, region, bucket, prefix }: Backups): BucketEntry => ({

@@ -91,7 +91,7 @@ export function FormDialog(props: Props): JSX.Element {
         {isBlocked && <NotVouched />}
         <FailureContext.Provider value={failure}>{children}</FailureContext.Provider>
         {failure && !failure.input && !wasRefused && <Fault error={failure.error} />}
-        {needsSignIn && !isBusy && <SignInAgain confirmed={confirmed} />}
+        {needsSignIn && !isBusy && <SignInAgain logins={logins} confirmed={confirmed} />}
 
         <div class="buttons">
           <button ref={button} type="submit" class={destructive ? 'stop' : 'main'} disabled={isBusy || isBlocked}>

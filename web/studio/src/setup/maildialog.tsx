@@ -69,7 +69,7 @@ export function MailDialog({ close }: { close: () => void }): JSX.Element {
         label={t('Daily limit')}
         field="/daily_limit"
         kind="integer"
-        hint={t('Optional. The most emails that are sent in a day, 2,000 by default.')}
+        hint={t('Optional. The most emails that are sent in a day, 2000 by default.')}
         {...bind('dailyLimit')}
       />
       <div>

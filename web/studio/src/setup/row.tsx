@@ -66,7 +66,13 @@ function Failure({ check }: { check: Check }): JSX.Element {
 /** What the step's check warns of, if anything. */
 export function Warning({ name }: { name: StepName }): JSX.Element | null {
   const check = useSetup().checks.find((c) => c.name === name);
-  return check?.state === 'warning' ? <p class="setup-warning">{sentence(check.summary)}</p> : null;
+  if (check?.state !== 'warning') return null;
+
+  return (
+    <p class="setup-warning">
+      {sentence(check.summary)} <a href={to('status')}>{t('See why')}</a>
+    </p>
+  );
 }
 
 /** A quiet button that opens a dialog. */

@@ -1,1 +1,0 @@
-import{Dn as e,Sn as t,fn as n,jt as r}from"./frame-qvnkpQRs.js";function i(){return r()?n(`a`,{href:t(`setup`),children:e(`Open Setup`)}):null}export{i as t};

@@ -1,1 +1,0 @@
-import{Ft as e}from"./frame-qvnkpQRs.js";var t=t=>Date.parse(t)-Date.now()>e/2*1e3;export{t};

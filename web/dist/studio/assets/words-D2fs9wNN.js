@@ -1,1 +1,0 @@
-import{un as e}from"./frame-qvnkpQRs.js";var t=t=>/^[a-z]+ /.test(t)?e(t):t;export{t};
