@@ -250,8 +250,13 @@ step('a login link needs her passkey to replace a working key, and the customer 
   await page.context().clearCookies();
   await page.goto('about:blank');
   await page.goto((await server.cli('studio --no-browser')).url);
-  await setup.open();
 
+  // An owner whom this session invited could never change the setup, so People asks too.
+  await studio.goTo('People');
+  await page.getByLabel('Role', { exact: true }).selectOption('owner');
+  await page.getByRole('button', { name: 'Confirm with your passkey' }).waitFor();
+
+  await setup.open();
   await setup.enterProvider(rpcWith(thirdKey));
   await setup.press('Test and save');
   await page.getByRole('button', { name: 'Confirm with your passkey' }).waitFor();

@@ -12,10 +12,12 @@ export function Vouching(): JSX.Element | null {
     return <p class="notice up1">{t('You cannot change the setup, so an owner whom you add cannot either.')}</p>;
   }
   return (
-    <SignInAgain
-      logins={facts.logins}
-      why={t('Otherwise this person cannot replace a key under “Setup” as an owner.')}
-      confirmed={() => refresh()}
-    />
+    <div class="up1">
+      <SignInAgain
+        logins={facts.logins}
+        why={t('Otherwise this person cannot replace a key under “Setup” as an owner.')}
+        confirmed={() => refresh()}
+      />
+    </div>
   );
 }

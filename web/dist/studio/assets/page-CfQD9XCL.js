@@ -1,1 +1,0 @@
-export{t as CustomerPage}from"./page-B6tkI6_z.js";
