@@ -128,12 +128,12 @@ func assertNoSecretsIn(t *testing.T, paths ...string) {
 	}
 }
 
-// startChain returns a chain that makes blocks by the clock, and a pass on it.
-func startChain(t *testing.T) (*devchain.Chain, model.Address) {
+// startChain returns a chain that makes blocks by the clock, and a pass on it. The accounts get money.
+func startChain(t *testing.T, accounts ...model.Address) (*devchain.Chain, model.Address) {
 	key, err := operator.NewKey()
 	must(t, err)
 	chain, err := devchain.Start(t.Context(), devchain.Config{Addr: "127.0.0.1:0", ChainID: harness.ChainID, BlockTime: time.Second,
-		Fund: []model.Address{key.Address()}})
+		Fund: append(accounts, key.Address())})
 	must(t, err)
 	t.Cleanup(func() { _ = chain.Close() })
 
@@ -156,12 +156,6 @@ func hostOf(p *rpctest.Proxy) string { return strings.TrimPrefix(p.URL(), "http:
 func TestSiteIsFinishedThroughTheAPIAndRestored(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
-	chain, pass := startChain(t)
-	first, second, wrong := rpctest.New(t, chain.URL()), rpctest.New(t, chain.URL()), rpctest.New(t, chain.URL())
-	refusal := rpctest.Fault{Status: http.StatusUnauthorized,
-		Page: `{"jsonrpc":"2.0","id":1,"error":{"code":-32600,"message":"Must be authenticated! /v2/key-` + secretWord + `"}}`}
-	wrong.Set(refusal)
-
 	box, mailPort, mailCA := startMailServer(t)
 	bucket := s3test.NewFake(t, s3test.Settings{})
 	_, endpoint, _ := strings.Cut(bucket.URL, "endpoint=")
@@ -169,6 +163,15 @@ func TestSiteIsFinishedThroughTheAPIAndRestored(t *testing.T) {
 	m := newMachine(t)
 	m.program = m.program.With("STREAMGATE_ORIGIN_WEBHOOK_NETWORKS=127.0.0.0/8", "SSL_CERT_FILE="+mailCA)
 	m.setUp()
+
+	payer, err := operator.KeyFromHex(strings.TrimSpace(string(m.read("paying.key"))))
+	must(t, err)
+	chain, pass := startChain(t, payer.Address())
+	first, second, wrong := rpctest.New(t, chain.URL()), rpctest.New(t, chain.URL()), rpctest.New(t, chain.URL())
+	refusal := rpctest.Fault{Status: http.StatusUnauthorized,
+		Page: `{"jsonrpc":"2.0","id":1,"error":{"code":-32600,"message":"Must be authenticated! /v2/key-` + secretWord + `"}}`}
+	wrong.Set(refusal)
+
 	m.serve()
 	m.awaitReady()
 
@@ -220,7 +223,7 @@ func TestSiteIsFinishedThroughTheAPIAndRestored(t *testing.T) {
 	m.must("backup", "verify", "--config", m.config())
 	m.want(200, `"action":"setup.setBackups"`, "GET", "/v1/audit", "")
 
-	said, _, _ := m.run("doctor", "--config", m.config()) // it fails, because the paying account is empty
+	said, _, _ := m.run("doctor", "--config", m.config()) // its verdict also depends on the machine
 	if strings.Contains(said, secretWord) || !strings.Contains(said, hostOf(second)) || !strings.Contains(said, "credentials from the studio") {
 		t.Errorf("doctor says: %s", said)
 	}
@@ -247,7 +250,7 @@ func TestSiteIsFinishedThroughTheAPIAndRestored(t *testing.T) {
 	}
 	restored.want(200, "", "PUT", "/v1/setup/mail", mailEntry("")) // with the restored password
 
-	t.Log("a chain is removed only while no gate names it")
+	t.Log("a chain is removed only while no gate or link needs it")
 	video := restored.publish(fmt.Sprintf(`{"any":[{"erc721":{"chain":%d,"contract":%q}}]}`, harness.ChainID, evm.Checksum(pass)))
 	restored.want(409, "need this chain", "DELETE", chainPath, "")
 
@@ -261,8 +264,22 @@ func TestSiteIsFinishedThroughTheAPIAndRestored(t *testing.T) {
 	restored.awaitReady()
 
 	restored.want(204, "", "DELETE", "/v1/videos/"+url.PathEscape(video), "")
+	assertUnusedLinkKeepsChain(restored)
 	restored.want(200, `"chains":[]`, "DELETE", chainPath, "")
 	restored.awaitCheck("chain", "off")
+}
+
+func assertUnusedLinkKeepsChain(m *machine) {
+	_, answer, err := m.request(m.t.Context(), http.MethodPost, "/v1/passes", `{"name":"Club"}`)
+	must(m.t, err)
+	var made struct{ Contract string }
+	must(m.t, json.Unmarshal(answer, &made))
+
+	path := "/v1/passes/" + made.Contract
+	m.awaitAnswer(path, `"state":"done"`)
+	m.must("passes", "link", made.Contract, "order-1")
+	m.want(409, "cancel them first", "DELETE", chainPath, "")
+	m.want(200, "", "POST", path+"/claim_links:cancel", `{"order_id":"order-1"}`)
 }
 
 func TestClusterOptsInAndItsNextLeaderHasTheSetup(t *testing.T) {

@@ -11575,10 +11575,7 @@ export interface operations {
     setChain: {
         parameters: {
             query?: never;
-            header?: {
-                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
-                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
-            };
+            header?: never;
             path: {
                 /** @description The chain id, such as "8453". */
                 chain: string;
@@ -11633,10 +11630,7 @@ export interface operations {
     setMailServer: {
         parameters: {
             query?: never;
-            header?: {
-                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
-                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
-            };
+            header?: never;
             path?: never;
             cookie?: never;
         };
@@ -11685,10 +11679,7 @@ export interface operations {
     setBackupBucket: {
         parameters: {
             query?: never;
-            header?: {
-                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
-                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
-            };
+            header?: never;
             path?: never;
             cookie?: never;
         };

@@ -1149,14 +1149,14 @@ const file_streamgate_api_v1_setup_proto_rawDesc = "" +
 	"\v_access_keyB\r\n" +
 	"\v_secret_keyB\b\n" +
 	"\x06_force\"\x1b\n" +
-	"\x19RemoveBackupBucketRequest2\xc3\x06\n" +
+	"\x19RemoveBackupBucketRequest2\xd5\x06\n" +
 	"\fSetupService\x12_\n" +
-	"\bGetSetup\x12\".streamgate.api.v1.GetSetupRequest\x1a\x1c.streamgate.api.v1.SiteSetup\"\x11\x82\xd3\xe4\x93\x02\v\x12\t/v1/setup\x12q\n" +
-	"\bSetChain\x12\".streamgate.api.v1.SetChainRequest\x1a\x1c.streamgate.api.v1.SiteSetup\"#\x82\xd3\xe4\x93\x02\x1d:\x01*\x1a\x18/v1/setup/chains/{chain}\x12t\n" +
-	"\vRemoveChain\x12%.streamgate.api.v1.RemoveChainRequest\x1a\x1c.streamgate.api.v1.SiteSetup\" \x82\xd3\xe4\x93\x02\x1a*\x18/v1/setup/chains/{chain}\x12q\n" +
-	"\rSetMailServer\x12'.streamgate.api.v1.SetMailServerRequest\x1a\x1c.streamgate.api.v1.SiteSetup\"\x19\x82\xd3\xe4\x93\x02\x13:\x01*\x1a\x0e/v1/setup/mail\x12t\n" +
-	"\x10RemoveMailServer\x12*.streamgate.api.v1.RemoveMailServerRequest\x1a\x1c.streamgate.api.v1.SiteSetup\"\x16\x82\xd3\xe4\x93\x02\x10*\x0e/v1/setup/mail\x12x\n" +
-	"\x0fSetBackupBucket\x12).streamgate.api.v1.SetBackupBucketRequest\x1a\x1c.streamgate.api.v1.SiteSetup\"\x1c\x82\xd3\xe4\x93\x02\x16:\x01*\x1a\x11/v1/setup/backups\x12{\n" +
+	"\bGetSetup\x12\".streamgate.api.v1.GetSetupRequest\x1a\x1c.streamgate.api.v1.SiteSetup\"\x11\x82\xd3\xe4\x93\x02\v\x12\t/v1/setup\x12w\n" +
+	"\bSetChain\x12\".streamgate.api.v1.SetChainRequest\x1a\x1c.streamgate.api.v1.SiteSetup\")\x8a\xe7\x18\x02 \x01\x82\xd3\xe4\x93\x02\x1d:\x01*\x1a\x18/v1/setup/chains/{chain}\x12t\n" +
+	"\vRemoveChain\x12%.streamgate.api.v1.RemoveChainRequest\x1a\x1c.streamgate.api.v1.SiteSetup\" \x82\xd3\xe4\x93\x02\x1a*\x18/v1/setup/chains/{chain}\x12w\n" +
+	"\rSetMailServer\x12'.streamgate.api.v1.SetMailServerRequest\x1a\x1c.streamgate.api.v1.SiteSetup\"\x1f\x8a\xe7\x18\x02 \x01\x82\xd3\xe4\x93\x02\x13:\x01*\x1a\x0e/v1/setup/mail\x12t\n" +
+	"\x10RemoveMailServer\x12*.streamgate.api.v1.RemoveMailServerRequest\x1a\x1c.streamgate.api.v1.SiteSetup\"\x16\x82\xd3\xe4\x93\x02\x10*\x0e/v1/setup/mail\x12~\n" +
+	"\x0fSetBackupBucket\x12).streamgate.api.v1.SetBackupBucketRequest\x1a\x1c.streamgate.api.v1.SiteSetup\"\"\x8a\xe7\x18\x02 \x01\x82\xd3\xe4\x93\x02\x16:\x01*\x1a\x11/v1/setup/backups\x12{\n" +
 	"\x12RemoveBackupBucket\x12,.streamgate.api.v1.RemoveBackupBucketRequest\x1a\x1c.streamgate.api.v1.SiteSetup\"\x19\x82\xd3\xe4\x93\x02\x13*\x11/v1/setup/backups\x1a\t\x8a\xe7\x18\x05setupB@Z>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
 
 var (
