@@ -529,7 +529,7 @@ suites:
     run: test/release/deploy/run.sh $RUN
 
   - name: test-setup
-    about: follow docs/one-server.md on a fresh server, also with faults, finish the setup in the studio, sell there, break its providers, and add a region; RUN=guide, PGO=off or REUSE=yes
+    about: a site on a fresh server, from its setup to sales, faults and a second region; RUN=guide, PGO=off or REUSE=yes
     tier: test-release
     needs: *browser
     run: test/release/setup/run.sh $RUN

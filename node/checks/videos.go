@@ -63,13 +63,22 @@ func (l *Library) Run(ctx context.Context) error {
 	case <-l.Catalog.Loaded():
 	}
 
+	var nextSearch time.Time
 	for {
-		pause := searchAgain
-		if found, err := l.search(ctx); err == nil { // the check of the nodes reports a database that fails
+		if time.Now().Before(nextSearch) { // only a chain is lacking, for which the store need not be listed again
+			found := *l.last.Load()
+			found.lacking = l.lackingChains(l.Catalog.Gated())
 			l.last.Store(&found)
-			if len(found.missing) == 0 && len(found.lacking) == 0 {
-				pause = searchEvery
+		} else if found, err := l.search(ctx); err == nil { // the check of the nodes reports a database that fails
+			l.last.Store(&found)
+			if len(found.missing) == 0 {
+				nextSearch = time.Now().Add(searchEvery)
 			}
+		}
+
+		pause := searchAgain
+		if found := l.last.Load(); found != nil && len(found.lacking) == 0 {
+			pause = max(time.Until(nextSearch), searchAgain)
 		}
 
 		select {

@@ -31,7 +31,8 @@ func (r *role) buildChecks() (err error) {
 
 	o := r.Conf.Origin
 	cfg := alert.Config{Source: site, Rows: r.rows.Bucket("alerts"), Tell: r.stream.events.Append, Address: relay.Address,
-		SiteName: r.siteNamer(), Mailer: checks.Mailer{Outbox: r.outbox}, PublicURL: strings.TrimSuffix(o.PublicURL, "/"), Log: r.Log.Named("checks")}
+		Mailer:   checks.Mailer{Outbox: r.outbox}, // a nil outbox is off
+		SiteName: r.siteNamer(), PublicURL: strings.TrimSuffix(o.PublicURL, "/"), Log: r.Log.Named("checks")}
 
 	if r.monitor, err = alert.Open(cfg); err != nil {
 		return err

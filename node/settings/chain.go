@@ -38,22 +38,23 @@ func (s *Service) SetChain(ctx context.Context, id model.ChainID, in setup.Chain
 	detail := setup.Detail{"chain": fmt.Sprint(id)}
 	var untested map[int]string
 
-	edit := func(next *studio.Settings) (err error) {
+	edit := func(next *studio.Settings) error {
 		if len(chainIn(s.file, id).RPC) > 0 && !in.Force {
 			return errOverridden("the providers of this chain (chains[].rpc)")
 		}
 
 		saved := next.Chain(id)
-		entry := studio.Chain{ID: id}
-		entry.RPC, untested, err = readProviders(in.Providers, saved.RPC)
+		urls, typed, err := readProviders(in.Providers, saved.RPC)
 		if err != nil {
 			return err
 		}
-		entry.DailyLimit, err = s.readLimit(id, in, saved.DailyLimit)
+		limit, err := s.readLimit(id, in, saved.DailyLimit)
 		if err != nil {
 			return err
 		}
 
+		untested = typed
+		entry := studio.Chain{ID: id, RPC: urls, DailyLimit: limit}
 		detail["hosts"] = strings.Join(hostsOf(entry.RPC), " ")
 		detail["new_hosts"] = strings.Join(hostsOf(slices.Sorted(maps.Values(untested))), " ")
 		detail["daily_limit"] = entry.DailyLimit
@@ -100,7 +101,7 @@ func putChain(next *studio.Settings, entry studio.Chain) error {
 	return nil
 }
 
-// readProviders returns the URLs of some entries, and those that were typed by the number of their entry.
+// readProviders returns the URLs of all entries. typed has the new ones, keyed by the index of their entry.
 func readProviders(entries []setup.ProviderEntry, saved []string) (all []string, typed map[int]string, _ error) {
 	if len(entries) == 0 || len(entries) > maxProviders {
 		return nil, nil, invalid("/providers", "enter 1 to %d providers", maxProviders)
@@ -124,7 +125,8 @@ func readProviders(entries []setup.ProviderEntry, saved []string) (all []string,
 			if !ok { // the text is not quoted, because it may be a key
 				return nil, nil, invalid(field+"/url", "enter the provider's whole URL with its key, beginning with https:// or wss://")
 			}
-			urls, typed[i] = []string{address}, address
+			urls = []string{address}
+			typed[i] = address
 		}
 
 		for _, u := range urls {
@@ -140,6 +142,7 @@ func readProviders(entries []setup.ProviderEntry, saved []string) (all []string,
 	return all, typed, nil
 }
 
+// readURL accepts a provider's URL as people paste it.
 func readURL(text string) (string, bool) {
 	text = unwrap(text)
 	u, err := url.Parse(text)

@@ -86,19 +86,20 @@ func readMail(in setup.MailEntry) (studio.Mail, error) {
 		User: strings.TrimSpace(in.User), From: strings.TrimSpace(in.From), DailyLimit: in.DailyLimit,
 		Password: strings.TrimSpace(in.Password)}
 
-	m.ImplicitTLS = m.Port == 465 || m.Port == 2465 // for hosts that block the usual ports, providers also offer the second
+	// Mail providers offer 2465 in place of 465, which many hosting companies block.
+	m.ImplicitTLS = m.Port == 465 || m.Port == 2465
 	if in.ImplicitTLS != nil {
 		m.ImplicitTLS = *in.ImplicitTLS
 	}
 
-	_, notAnAddress := netip.ParseAddr(m.Host)
+	ip, _ := netip.ParseAddr(m.Host) // invalid for a name
 	sender, err := netmail.ParseAddress(m.From)
 	if err == nil {
 		_, err = relay.Address(sender.Address)
 	}
 
 	switch {
-	case notAnAddress != nil && !hostName.MatchString(m.Host):
+	case !ip.IsValid() && !hostName.MatchString(m.Host):
 		return m, invalid("/host", "enter only the server's name, such as smtp.example.net, without a port or smtp://")
 	case m.Port < 1 || m.Port > 65535:
 		return m, invalid("/port", "enter a port from 1 to 65535, usually 587 or 465")

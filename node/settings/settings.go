@@ -73,7 +73,7 @@ func (s *Service) Effective() conf.Config { return s.saved.Load().Apply(s.file) 
 type change struct {
 	// edit changes a copy. It must not modify what its pointers lead to.
 	edit func(*studio.Settings) error
-	// test, unless it is nil, gets the configuration that the new entry gives if the file does not override it.
+	// test may be nil. It gets the configuration with the new entry in effect, even if the file overrides that entry.
 	test func(context.Context, conf.Config) error
 	use  func(conf.Config) error
 }

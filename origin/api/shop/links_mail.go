@@ -18,7 +18,8 @@ import (
 // needMail returns an error that says what the operator must set up, unless the origin sends email.
 func (s *Handlers) needMail() error {
 	if !s.Mail.IsOn() {
-		return fault.New("origin/api/shop.needMail", fault.Conflict, "this origin sends no email: the operator must set origin.mail, or an owner sets up email in the studio")
+		return fault.New("origin/api/shop.needMail", fault.Conflict,
+			"this origin sends no email: the operator must set origin.mail, or an owner sets up email in the studio")
 	}
 	return nil
 }

@@ -177,8 +177,11 @@ func (s *Service) make(ctx context.Context) {
 		default:
 		}
 
-		cfg, s.abort = s.cfg, abort
-		st.Run, st.Running, st.Error = st.Run+1, true, ""
+		cfg = s.cfg
+		s.abort = abort
+		st.Run++
+		st.Running = true
+		st.Error = ""
 	})
 
 	var done *Summary
