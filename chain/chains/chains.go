@@ -41,6 +41,9 @@ const (
 	defaultLogRate, maxLogRate = 2, 1_000_000
 )
 
+// RoutineAtRest is the time between reads that nobody waits for, such as that of the fees, while a chain rests.
+const RoutineAtRest = 30 * time.Minute
+
 // Config of a chain. It has the fields of chains[] in the configuration file, in the same order,
 // so that one converts to the other.
 type Config struct {
@@ -83,6 +86,8 @@ type Chain struct {
 	Poll time.Duration
 	// Stuck is how long the head may stall before the chain counts as not visible.
 	Stuck time.Duration
+	// Rest is how long nobody must need the chain before it rests, and how often its head is then read; 0 for never.
+	Rest time.Duration
 	// Providers are in order of preference. Empty for a chain that this node does not watch.
 	Providers []Provider
 	// Guard limits the addresses of providers that the operator has not named; nil for no limit.
@@ -213,7 +218,7 @@ func (c Chain) Paced(blockTime time.Duration) Chain {
 }
 
 // CallsPerSecond returns the number of calls that it takes to follow the chain at one provider,
-// without contract reads: the head at each block or poll, two calls per block, and three for each
+// without contract reads: the head at each block or poll, two calls per block, and about three for each
 // second read of logs (docs/chains.md). With a smaller budget a watcher falls behind.
 func (c Chain) CallsPerSecond() float64 {
 	const aBlock, aLook, looksEvery = 2, 3, 5

@@ -65,10 +65,11 @@ func minBlock(chain model.ChainID, atLeast []model.BlockRef) (oldest model.Block
 // recently enough for the gate. If the watcher follows another branch, it does not have the change
 // that the caller heard of; it may switch branches soon, or another watcher answers.
 func awaitHead(ctx context.Context, w *watch.Watcher, atLeast model.BlockRef, staleness time.Duration) (model.BlockRef, error) {
+	w.Wake()
 	for {
 		changed := w.HeadChanged()
 		v := w.View()
-		if v != nil && v.Age <= staleness && v.Head.Number >= atLeast.Number && w.MayHold(atLeast) {
+		if v != nil && !v.Resting && v.Age <= staleness && v.Head.Number >= atLeast.Number && w.MayHold(atLeast) {
 			return v.Head, nil
 		}
 		w.CheckHead()

@@ -149,7 +149,7 @@ func freshHead(ctx context.Context, w *watch.Watcher, staleness time.Duration) (
 	for begun := time.Now(); ; {
 		changed := w.HeadChanged()
 		v := w.View()
-		if took := time.Since(begun); v != nil && (v.Age < took || took > headWait && v.Age <= staleness) {
+		if took := time.Since(begun); v != nil && !v.Resting && (v.Age < took || took > headWait && v.Age <= staleness) {
 			return v.Head, nil
 		}
 		w.CheckHead()

@@ -25,7 +25,7 @@ const (
 // read is left out. If that leaves nothing, the error is Stale, so that an unreadable sale is not
 // mistaken for a contract of another kind.
 func (d *Decider) Describe(ctx context.Context, g model.Gate, w model.Wallet, at []model.BlockRef, sales []model.SaleRef) (model.RefusalDetails, error) {
-	points := d.pointsOf(g, at, sales)
+	points := d.pointsOf(ctx, g, at, sales)
 	var out model.RefusalDetails
 	var rules errgroup.Group
 	if !g.Public {
@@ -74,7 +74,7 @@ func completeRequirements(ctx context.Context, list []model.Requirement, g model
 
 // pointsOf returns where to read the chains of a gate and of sales: at the given blocks, or else at
 // the heads. Chains that are not watched are left out.
-func (d *Decider) pointsOf(g model.Gate, at []model.BlockRef, sales []model.SaleRef) (out []readPoint) {
+func (d *Decider) pointsOf(ctx context.Context, g model.Gate, at []model.BlockRef, sales []model.SaleRef) (out []readPoint) {
 	chains := g.Chains()
 	for _, s := range sales {
 		chains = appendNew(chains, []model.ChainID{s.Chain})
@@ -86,7 +86,7 @@ func (d *Decider) pointsOf(g model.Gate, at []model.BlockRef, sales []model.Sale
 		}
 		b := minBlock(c, at)
 		if b.Hash.IsZero() {
-			v := watcher.View()
+			v := watcher.RecentView(ctx)
 			if v == nil {
 				continue
 			}

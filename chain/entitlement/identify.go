@@ -21,7 +21,7 @@ func (d *Decider) Identify(ctx context.Context, chain model.ChainID, all []model
 	if err != nil {
 		return nil, fault.Wrap(op, err)
 	}
-	v := w.View()
+	v := w.RecentView(ctx)
 	if v == nil {
 		return nil, staleHead(w, nil, model.BlockRef{})
 	}

@@ -167,7 +167,8 @@ func (d *Decider) evaluateAtHeads(ctx context.Context, chains []model.ChainID, r
 			return nil, err
 		}
 		v := w.View()
-		if v == nil {
+		if v == nil || v.Resting {
+			w.Wake()
 			return nil, staleHead(w, v, model.BlockRef{})
 		}
 		s := readPoint{source: lowPriority{w}, head: v.Head, confirmed: v.Head, chainTime: v.Head.Time, allowFailures: true}

@@ -75,6 +75,13 @@ func (n *steppedNode) LogsIn(ctx context.Context, from, to uint64, f rpc.Filter)
 	return n.Client.LogsIn(ctx, from, to, f)
 }
 
+func (n *steppedNode) ReadSpan(ctx context.Context, s rpc.Span) (rpc.SpanResult, error) {
+	if s.Filter.Third != nil {
+		n.histories.Add(1)
+	}
+	return n.Client.ReadSpan(ctx, s)
+}
+
 func (n *steppedNode) Headers(ctx context.Context, numbers []uint64) ([]rpc.Header, error) {
 	if len(numbers) == 1 && numbers[0]+shortWindow < n.head.Load().Number {
 		n.histories.Add(1)

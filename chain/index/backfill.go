@@ -232,13 +232,19 @@ func wholeBlocks(logs []rpc.Log) int {
 func (x *Index) joinWindow(ctx context.Context, group []*contract) error {
 	tip := x.window[len(x.window)-1]
 	for from := group[0].Next; from <= tip.Number; {
-		at := int(from - x.window[0].Number)
-		blocks := x.window[at:min(len(x.window), at+followBlocks)]
-		logs, err := x.logsOf(ctx, group, blocks)
+		at, _ := findBlock(x.window, from)
+		after := rpc.Header{Number: from - 1} // only a gap needs its hash
+		if x.window[at].Number > from {
+			after = x.window[at-1]
+		}
+		blocks, logs, err := x.nextBlocks(ctx, group, after, x.window[at:])
 		if err != nil {
 			return err
 		}
 		for i, h := range blocks {
+			if h.Number < from {
+				continue // the part of a gap that is indexed already
+			}
 			out, touched, err := x.applyLogs(group, logs[i], func(c *contract) bool {
 				c.Next, c.Live = h.Number+1, h.Number == tip.Number
 				return c.Live

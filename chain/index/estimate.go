@@ -97,8 +97,8 @@ func (s *Estimator) views(g model.Gate, blocks map[model.ChainID]uint64) (map[mo
 			v.block = min(v.block, b)
 		}
 		ref := model.BlockRef{Chain: id, Number: v.block}
-		if n := len(x.window); n > 0 && v.block >= x.window[0].Number {
-			ref = x.window[v.block-x.window[0].Number].Ref(id)
+		if at, found := findBlock(x.window, v.block); found {
+			ref = x.window[at].Ref(id)
 		}
 		for _, c := range g.Contracts() {
 			if k := x.contracts[c.Contract]; c.Chain == id && k != nil && k.Stopped == "" && k.Doubt == "" && k.indexedThrough(v.block) >= int64(v.block) {

@@ -10,12 +10,19 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-// followBlocks is how many blocks are fetched at a time.
-const followBlocks = 32
+const (
+	// followBlocks is how many blocks are fetched at a time.
+	followBlocks = 32
+	// maxLiveGap is the longest gap that is read at once. A longer one is read like a contract's past.
+	maxLiveGap = 2_000
+)
 
 // follow indexes the live contracts up to the watcher's newest block, a few blocks at a time, and
 // reports whether there was anything to do.
 func (x *Index) follow(ctx context.Context) (bool, error) {
+	live := x.contractsWhere(func(c *contract) bool { return c.Live && c.Stopped == "" })
+	x.source.ShareGaps(filter(live).Contracts)
+
 	theirs := x.source.Window()
 	if len(theirs) == 0 {
 		return false, nil // the watcher has no block yet
@@ -29,13 +36,35 @@ func (x *Index) follow(ctx context.Context) (bool, error) {
 	}
 	common := x.commonBlock(theirs)
 	if common < 0 {
-		return true, x.resolveGap(ctx, theirs)
+		return true, x.crossGap(ctx, live, theirs)
 	}
 	if back := n - 1 - common; back > 0 {
 		return true, x.undoBlocks(back)
 	}
 	from := slices.IndexFunc(theirs, func(h rpc.Header) bool { return h.Hash == x.window[n-1].Hash }) + 1
-	return true, x.appendBlocks(ctx, theirs[0].Number, theirs[from:min(len(theirs), from+followBlocks)])
+	blocks, logs, err := x.nextBlocks(ctx, live, x.window[n-1], theirs[from:])
+	if err != nil {
+		return true, err
+	}
+	return true, x.appendBlocks(live, blocks, logs)
+}
+
+// crossGap indexes the blocks up to a window of the watcher that has none of ours. After a short gap, as between the
+// polls of a resting chain, the contracts stay live.
+func (x *Index) crossGap(ctx context.Context, live []*contract, theirs []rpc.Header) error {
+	tip := x.window[len(x.window)-1]
+	if theirs[0].Number <= tip.Number || theirs[0].Number > tip.Number+maxLiveGap {
+		return x.resolveGap(ctx, theirs)
+	}
+
+	blocks, logs, err := x.readGap(ctx, live, tip, theirs[0])
+	switch {
+	case rpc.IsBlockMissing(err):
+		return err
+	case err != nil: // a reorg, or more than the provider gives at once
+		return x.resolveGap(ctx, theirs)
+	}
+	return x.appendBlocks(live, blocks, logs)
 }
 
 // startWindow adopts the watcher's window. No contract is indexed yet.
@@ -48,22 +77,14 @@ func (x *Index) startWindow(theirs []rpc.Header) error {
 }
 
 // appendBlocks indexes blocks that follow our tip.
-func (x *Index) appendBlocks(ctx context.Context, floor uint64, fresh []rpc.Header) error {
-	live := x.contractsWhere(func(c *contract) bool { return c.Live && c.Stopped == "" })
-	logs, err := x.logsOf(ctx, live, fresh)
-	if err != nil {
-		return err
-	}
+func (x *Index) appendBlocks(live []*contract, fresh []rpc.Header, logs [][]rpc.Log) error {
 	for i, h := range fresh {
 		out, touched, err := x.applyLogs(live, logs[i], nil)
 		if err != nil {
 			return err
 		}
-		tree := append(slices.Clone(x.window), h)
-		for len(tree) > 1 && tree[0].Number < floor {
-			out.remove, tree = append(out.remove, tree[0]), tree[1:]
-		}
-		out.add = []rpc.Header{h}
+		tree := x.windowWith(h)
+		out.setWindow(x.window, tree)
 		if err := x.commit(out, touched, func() { x.window = tree }); err != nil {
 			return err
 		}

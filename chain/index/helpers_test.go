@@ -171,6 +171,7 @@ type options struct {
 	source func(index.Source) index.Source
 	max    uint64
 	check  time.Duration
+	rest   time.Duration
 }
 
 // start runs the watcher and the index. The index uses the folder in o, if there is one.
@@ -182,6 +183,7 @@ func (w *world) startAt(url string, o options) *harness {
 	if err != nil {
 		w.t.Fatal(err)
 	}
+	c.Rest = o.rest
 	reg := prometheus.NewRegistry()
 	db, err := kv.Open(kv.Config{CacheBytes: 1 << 20})
 	if err != nil {

@@ -40,6 +40,12 @@ type Source interface {
 	Headers(ctx context.Context, numbers []uint64) ([]rpc.Header, error)
 	LogsOf(ctx context.Context, blocks []model.Hash, f rpc.Filter) ([][]rpc.Log, error)
 	LogsIn(ctx context.Context, from, to uint64, f rpc.Filter) ([]rpc.Log, error)
+	// LogsBetween returns the logs above one block up to another, in order. The error is Conflict if the first is no
+	// longer canonical. ShareGaps says beforehand which contracts it will be asked about.
+	LogsBetween(ctx context.Context, after, last rpc.Header, f rpc.Filter) ([]rpc.Log, error)
+	ShareGaps(contracts []model.Address)
+	// Resting reports whether routine calls should be rare.
+	Resting() bool
 	Read(ctx context.Context, calls []rpc.Call) ([]rpc.Result, error)
 	// ReadApart is Read for calls whose results need not be cached.
 	ReadApart(ctx context.Context, calls []rpc.Call) ([]rpc.Result, error)

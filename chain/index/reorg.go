@@ -56,28 +56,52 @@ func (x *Index) resolveGap(ctx context.Context, theirs []rpc.Header) error {
 	if theirs[0].Number <= tip {
 		return fault.New("chain/index.resolveGap", fault.Unavailable, "the provider's blocks differ from the watcher's")
 	}
+	window, err := x.deepen(ctx, theirs)
+	if err != nil {
+		return err
+	}
+
 	var demoted []*contract
 	for _, c := range x.contractsWhere(func(c *contract) bool { return c.Live }) {
 		next := *c
 		next.Live, next.Next = false, tip+1
 		demoted = append(demoted, &next)
 	}
-	if err := x.store.commit(update{contracts: demoted, remove: x.window, add: theirs}); err != nil {
+	out := update{contracts: demoted}
+	out.setWindow(x.window, window)
+	if err := x.store.commit(out); err != nil {
 		return err
 	}
-	x.publishContracts(demoted, func() { x.window = slices.Clone(theirs) })
+	x.publishContracts(demoted, func() { x.window = window })
 	return nil
+}
+
+// deepen returns the watcher's window, with an older block below it if the chain may rest. That window can be so short
+// that the smallest reorg would restart the index.
+func (x *Index) deepen(ctx context.Context, theirs []rpc.Header) ([]rpc.Header, error) {
+	if x.cfg.Chain.Rest == 0 || len(theirs) >= followBlocks {
+		return slices.Clone(theirs), nil
+	}
+
+	number := theirs[0].Number - min(theirs[0].Number, followBlocks)
+	number = max(number, x.window[0].Number) // rows below our window cannot be undone
+	below, err := x.source.Headers(ctx, []uint64{number})
+	return append(below, theirs...), err
 }
 
 // undoBlocks undoes our newest blocks, newest first.
 func (x *Index) undoBlocks(blocks int) error {
 	for range blocks {
 		tip := x.window[len(x.window)-1]
-		touched := x.contractsWhere(func(c *contract) bool { return c.Stopped == "" && c.indexedThrough(tip.Number) >= int64(tip.Number) })
-		out := update{remove: []rpc.Header{tip}}
+		kept := slices.Clone(x.window[:len(x.window)-1])
+		first := kept[len(kept)-1].Number + 1 // below the tip if that ends a gap
+		touched := x.contractsWhere(func(c *contract) bool { return c.Stopped == "" && c.indexedThrough(tip.Number) >= int64(first) })
+
+		var out update
+		out.setWindow(x.window, kept)
 		for i, c := range touched {
 			next := *c
-			rows, moved, err := x.rowsOfBlock(c, tip.Number)
+			rows, moved, err := x.rowsOfBlocks(c, first, tip.Number)
 			if err != nil {
 				return err
 			}
@@ -88,9 +112,9 @@ func (x *Index) undoBlocks(blocks int) error {
 			if next.Moved -= min(next.Moved, uint64(moved)); next.Moved == 0 {
 				next.Kind = 0 // after the reorg, another contract may be at this address
 			}
-			next.ranges = slices.DeleteFunc(slices.Clone(c.ranges), func(r entry) bool { return r.at.block >= tip.Number })
+			next.ranges = slices.DeleteFunc(slices.Clone(c.ranges), func(r entry) bool { return r.at.block >= first })
 			if !next.Live {
-				next.Next = tip.Number
+				next.Next = first
 			}
 			touched[i] = &next
 		}
@@ -101,12 +125,25 @@ func (x *Index) undoBlocks(blocks int) error {
 		x.cache.clear()
 		x.metrics.undone.WithLabelValues(chainLabel(x.cfg.Chain.ID)).Inc()
 		x.publishContracts(touched, func() {
-			x.window = slices.Clone(x.window[:len(x.window)-1])
+			x.window = kept
 			x.undone++
 		})
 	}
 	x.log.Info("reorg", zap.Int("blocks", blocks))
 	return nil
+}
+
+// rowsOfBlocks is rowsOfBlock for a range, both ends included.
+func (x *Index) rowsOfBlocks(c *contract, first, last uint64) (out []row, moved int, err error) {
+	for number := first; number <= last; number++ {
+		rows, n, err := x.rowsOfBlock(c, number)
+		if err != nil {
+			return nil, 0, err
+		}
+		out = append(out, rows...)
+		moved += n
+	}
+	return out, moved, nil
 }
 
 // rowsOfBlock lists the rows that a block of the window wrote for a contract, and counts its

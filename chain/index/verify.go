@@ -9,6 +9,7 @@ import (
 	"github.com/holiman/uint256"
 	"go.uber.org/zap"
 
+	"github.com/streamgate/streamgate/chain/chains"
 	"github.com/streamgate/streamgate/chain/events"
 	"github.com/streamgate/streamgate/chain/rpc"
 	"github.com/streamgate/streamgate/internal/model"
@@ -28,8 +29,9 @@ const (
 // verifications records when each contract was last compared, and the wallet at which the next
 // comparison starts. Kept in memory only.
 type verifications struct {
-	last map[model.Address]time.Time
-	from map[model.Address]model.Wallet
+	last   map[model.Address]time.Time
+	from   map[model.Address]model.Wallet
+	newest time.Time // of any contract
 }
 
 func newChecks() verifications {
@@ -53,6 +55,7 @@ func (x *Index) verify(ctx context.Context) (bool, error) {
 	}
 	first := x.verifications.last[c.Address].IsZero()
 	x.verifications.last[c.Address] = time.Now()
+	x.verifications.newest = time.Now()
 	if c.Doubt != "" {
 		return true, x.handleMismatch(c, c.Doubt)
 	}
@@ -88,7 +91,12 @@ func (x *Index) verify(ctx context.Context) (bool, error) {
 
 // nextToVerify returns the contract that was compared the longest ago, nil if none is due.
 func (x *Index) nextToVerify() *contract {
+	skipsRoutine := x.source.Resting() && time.Since(x.verifications.newest) < chains.RoutineAtRest
 	live := x.contractsWhere(func(c *contract) bool {
+		if skipsRoutine && c.Doubt == "" && !x.verifications.last[c.Address].IsZero() {
+			return false
+		}
+
 		every := x.cfg.Check
 		if c.Doubt != "" && c.Rebuilds > maxRebuilds {
 			every = retryMismatch

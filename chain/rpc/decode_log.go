@@ -3,6 +3,7 @@ package rpc
 import (
 	"encoding/json"
 	"fmt"
+	"iter"
 
 	"github.com/ethereum/go-ethereum/common/hexutil"
 	"github.com/streamgate/streamgate/internal/model"
@@ -50,4 +51,22 @@ func (l *Log) decodeSlow(b []byte) error {
 	}
 	*l = Log{Address: *raw.Address, Topics: raw.Topics, Data: raw.Data, BlockNumber: uint64(*raw.Number), BlockHash: *raw.Hash, Index: uint32(*raw.Index)}
 	return nil
+}
+
+// ByBlock yields ordered logs block by block. The headers have only a number and a hash.
+func ByBlock(logs []Log) iter.Seq2[Header, []Log] {
+	return func(yield func(Header, []Log) bool) {
+		for rest := logs; len(rest) > 0; {
+			h := Header{Number: rest[0].BlockNumber, Hash: rest[0].BlockHash}
+			n := 1
+			for n < len(rest) && rest[n].BlockNumber == h.Number && rest[n].BlockHash == h.Hash {
+				n++
+			}
+
+			if !yield(h, rest[:n]) {
+				return
+			}
+			rest = rest[n:]
+		}
+	}
 }

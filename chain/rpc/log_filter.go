@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/ethereum/go-ethereum/common/hexutil"
+
 	"github.com/streamgate/streamgate/internal/model"
 )
 
@@ -73,5 +75,12 @@ func (f Filter) query(key string, value any) map[string]any {
 		}
 		q["topics"] = topics
 	}
+	return q
+}
+
+// rangeQuery returns the filter object for a range of blocks, both included.
+func (f Filter) rangeQuery(from, to uint64) map[string]any {
+	q := f.query("fromBlock", hexutil.Uint64(from))
+	q["toBlock"] = hexutil.Uint64(to)
 	return q
 }

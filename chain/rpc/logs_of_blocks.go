@@ -18,6 +18,12 @@ func maxLag(block time.Duration) uint64 {
 	return max(8, uint64(30*time.Second/max(block, time.Millisecond)))
 }
 
+// isNearHead reports whether a lagging node may lack a block.
+func (c *Client) isNearHead(number uint64) bool {
+	head := c.head.Load()
+	return head > 0 && number+maxLag(c.chain.BlockTime) > head
+}
+
 func (c *Client) fetchLogsOf(ctx context.Context, blocks []model.Hash, f Filter, parts []Filter) ([][]Log, error) {
 	const op = "chain/rpc.LogsOf"
 	out := make([][]Log, len(blocks))
@@ -131,12 +137,10 @@ func (c *Client) LogsIn(ctx context.Context, from, to uint64, f Filter) ([]Log, 
 
 func (c *Client) fetchLogsIn(ctx context.Context, from, to uint64, parts []Filter) ([]Log, error) {
 	timeout := max(logsTimeout, c.timeout)
-	head := c.head.Load()
-	near := head > 0 && to+maxLag(c.chain.BlockTime) > head
+	near := c.isNearHead(to)
 	var out []Log
 	for _, part := range parts {
-		q := part.query("fromBlock", hexutil.Uint64(from))
-		q["toBlock"] = hexutil.Uint64(to)
+		q := part.rangeQuery(from, to)
 		ask := c.logs
 		if near {
 			ask = func(ctx context.Context, timeout time.Duration, q map[string]any) ([]Log, error) {

@@ -20,6 +20,7 @@ type Limits struct {
 	mu       sync.Mutex // guards the rest
 	batch    batchSize
 	gasLimit gasLimits
+	ranges   rangeLimit
 
 	contracts int // per log query; 0 while contractsPerQuery is accepted
 

@@ -22,17 +22,17 @@ type logPrefetch struct {
 	err     error
 }
 
-// prefetchLogs starts to read the logs of an announced block, unless we have that block. Used by
-// Run alone; stopLogPrefetch must be called.
-func (w *Watcher) prefetchLogs(ctx context.Context, n Node, announced model.Hash) {
-	if announced.IsZero() || w.canonical.indexOf(announced) >= 0 {
+// prefetchLogs starts to read the logs of an announced block, unless we have that block or its bloom rules them out.
+// Used by Run alone; stopLogPrefetch must be called.
+func (w *Watcher) prefetchLogs(ctx context.Context, n Node, announced rpc.Header) {
+	if announced.Hash.IsZero() || w.canonical.indexOf(announced.Hash) >= 0 {
 		return
 	}
 	filter, version := w.filter()
-	if len(filter.Contracts) == 0 {
+	if !w.mayHaveLogs(announced, filter) {
 		return
 	}
-	a := &logPrefetch{block: announced, version: version, done: make(chan struct{})}
+	a := &logPrefetch{block: announced.Hash, version: version, done: make(chan struct{})}
 	ctx, a.cancel = context.WithCancel(ctx)
 	w.logPrefetch = a
 	go func() { // ends with the call; stopLogPrefetch waits for it
@@ -113,7 +113,7 @@ func (w *Watcher) takeAnnounced(ctx context.Context, n Node) (moved bool) {
 	}
 	w.stopLogPrefetch()
 	if len(branch) <= 1 { // the logs of several blocks are read together
-		w.prefetchLogs(ctx, n, announced[len(announced)-1].Hash)
+		w.prefetchLogs(ctx, n, announced[len(announced)-1])
 	}
 	if len(branch) == 0 {
 		return false
@@ -152,7 +152,7 @@ func (w *Watcher) latest(ctx context.Context, n Node, giveWay bool) (head rpc.He
 	}
 	<-answered
 	if woken {
-		w.CheckHead() // the request was sent before the wake-up, so it does not satisfy it
+		w.pollNow() // the request was sent before the wake-up, so it does not satisfy it
 	}
 	switch {
 	case err != nil || !moved:

@@ -10,8 +10,11 @@ import (
 // takes a millisecond. With more contracts, most blocks have an event of at least one.
 const maxBloomContracts = 2_000
 
-// mayHaveLogs reports whether a block may have logs that match a filter. It is always true on
-// chains whose blooms are unreliable.
+// mayHaveLogs reports whether a block may have logs that match a filter. Blooms count only on
+// chains where they are reliable.
 func (w *Watcher) mayHaveLogs(h rpc.Header, f rpc.Filter) bool {
+	if len(f.Contracts) == 0 {
+		return false
+	}
 	return !w.chain.Bloom || h.Bloom == nil || len(f.Contracts) > maxBloomContracts || slices.ContainsFunc(f.Contracts, h.Bloom.MayContain)
 }

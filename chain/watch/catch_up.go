@@ -1,10 +1,8 @@
 package watch
 
 import (
-	"cmp"
 	"context"
 	"errors"
-	"slices"
 	"time"
 
 	"go.uber.org/zap"
@@ -17,132 +15,101 @@ const (
 	// maxGap is the largest number of missed blocks that are read. Beyond it, a reset is cheaper
 	// and just as correct.
 	maxGap = 50_000
-	// Providers accept ranges of 5 to 10,000 blocks; the size adapts to what succeeds.
-	firstRange = 1_000
-	maxRange   = 10_000
+	// maxStepGap is the largest number of missed blocks that an awake watcher reads one by one.
+	maxStepGap = 2 * stepBlocks
+	// The blocks of one commit. The number adapts to what succeeds.
+	firstSpan, maxSpan = 1_000, 10_000
+	// maxRecentBlocks bounds the headers that a waking watcher reads.
+	maxRecentBlocks = 16
+	// maxFailedCatchUps is how often in a row ranges may fail before a gap within the window is read by block hash.
+	maxFailedCatchUps = 2
 )
 
-// catchUp reads the events of a gap longer than the window in ranges, up to some blocks below the
-// head. From there on sync follows the blocks one by one.
-func (w *Watcher) catchUp(ctx context.Context, n Node, head rpc.Header, at time.Time) error {
-	back, err := w.staleBlocks(ctx, n)
-	if err != nil {
-		return err
+// errReplaced means that a reorg has replaced the block that a span was to follow.
+var errReplaced = errors.New("block is no longer canonical")
+
+// isGap reports whether the blocks up to a head, which was requested at an instant, are better read in ranges.
+func (w *Watcher) isGap(head rpc.Header, at time.Time) bool {
+	missed := head.Number - min(head.Number, w.canonical.tip().Number)
+	switch {
+	case missed > uint64(w.chain.Window):
+		return true
+	case w.failedCatchUps >= maxFailedCatchUps:
+		return false
+	case w.Resting():
+		return missed > w.recentBlocks(at)+1
 	}
-	switch tip := w.canonical.tip(); {
-	case back < 0:
-		return w.reset(ctx, n, head, at, "reorg deeper than the window, found after a gap")
-	case head.Number-tip.Number > maxGap:
-		return w.reset(ctx, n, head, at, "gap too long to backfill")
-	case back > 0:
-		return w.commitBlocks(nil, back, nil, 0, at)
-	}
-	target := w.windowStart(head.Number)
-	w.log.Info("backfilling missed blocks", zap.Uint64("from", w.canonical.tip().Number+1), zap.Uint64("to", target))
-	for size := uint64(firstRange); w.canonical.tip().Number < target; {
-		to := min(w.canonical.tip().Number+size, target)
-		switch err := w.readRange(ctx, n, to, at); {
-		case err == nil:
-			size = min(2*size, maxRange)
-		case size == 1 && fault.KindOf(err) == fault.TooLarge:
-			return w.reset(ctx, n, head, at, "too many changes in one block")
-		case ctx.Err() != nil || size == 1 || errors.Is(err, errInconsistent):
-			return fault.As("chain/watch.catchUp", fault.Unavailable, err)
-		default:
-			size = (min(size, to-w.canonical.tip().Number) + 1) / 2
-		}
-	}
-	return nil
+	return missed > maxStepGap
 }
 
-// staleBlocks counts our newest blocks that are no longer canonical; -1 if that is the whole
-// window.
-func (w *Watcher) staleBlocks(ctx context.Context, n Node) (int, error) {
+// recentBlocks returns how many blocks up to a head enter the window after a rest: those whose logs need a second read,
+// and those that the usual gate reads for its confirmations. A head that has settled needs none.
+func (w *Watcher) recentBlocks(requestedAt time.Time) uint64 {
+	if time.Since(requestedAt) >= w.settleTime() && w.mayRest() {
+		return 0
+	}
+	unsettled := uint64((w.settleTime()-1)/w.chain.BlockTime) + 1
+	return min(max(unsettled, w.chain.Confirmations), maxRecentBlocks, uint64(w.chain.Window)-1)
+}
+
+// catchUp reads the events of a gap in ranges, and reports whether the tip has reached the head. An awake watcher
+// stops some blocks below the head, because its sessions need a window. From there on sync follows the blocks one by one.
+func (w *Watcher) catchUp(ctx context.Context, n Node, head rpc.Header, at time.Time) (bool, error) {
+	if head.Number-w.canonical.tip().Number > maxGap {
+		return false, w.reset(ctx, n, head, at, "gap too long to backfill")
+	}
+
+	target := head.Number
+	if !w.Resting() {
+		target = w.windowStart(head.Number)
+		w.log.Info("backfilling missed blocks", zap.Uint64("from", w.canonical.tip().Number+1), zap.Uint64("to", target))
+	}
+
+	for tip := w.canonical.tip(); tip.Number < target; tip = w.canonical.tip() {
+		blocks := min(w.spanBlocks, target-tip.Number)
+		err := w.readSpan(ctx, n, tip.Number+blocks, head, at)
+		switch {
+		case err == nil:
+			w.spanBlocks = min(2*w.spanBlocks, maxSpan)
+			continue
+		case errors.Is(err, errFilterChanged):
+			continue
+		case errors.Is(err, errReplaced):
+			return false, w.undoReplaced(ctx, n, head, at)
+		case blocks == 1 && fault.KindOf(err) == fault.TooLarge:
+			return false, w.reset(ctx, n, head, at, "too many changes in one block")
+		case ctx.Err() != nil || errors.Is(err, errInconsistent) || rpc.IsBlockMissing(err):
+			return false, fault.As("chain/watch.catchUp", fault.Unavailable, err)
+		}
+
+		// The next attempt starts with the smaller size too, so it gets somewhere before a rate limit ends it.
+		w.spanBlocks = (blocks + 1) / 2
+		if blocks == 1 {
+			w.failedCatchUps++
+		}
+		if blocks == 1 || isGone(err) {
+			return false, fault.As("chain/watch.catchUp", fault.Unavailable, err)
+		}
+	}
+	return target == head.Number, nil
+}
+
+// undoReplaced undoes our newest blocks that are no longer canonical.
+func (w *Watcher) undoReplaced(ctx context.Context, n Node, head rpc.Header, at time.Time) error {
 	ours := w.canonical.blocks
-	for upper := len(ours); upper > 0; {
+	for upper := len(ours) - 1; upper > 0; { // the tip is known to be replaced
 		lower := max(0, upper-stepBlocks)
 		theirs, err := n.Headers(ctx, blockNumbers(ours[lower].Number, ours[upper-1].Number))
 		if err != nil {
-			return 0, err
+			return err
 		}
+
 		for i := upper - 1; i >= lower; i-- {
 			if theirs[i-lower].Hash == ours[i].Hash {
-				return len(ours) - 1 - i, nil
+				return w.commitBlocks(nil, len(ours)-1-i, nil, 0, at)
 			}
 		}
 		upper = lower
 	}
-	return -1, nil
-}
-
-// readRange reads the events from the tip to a block and makes that block the only one of the
-// window. A range is requested by number, so it counts only if the last block's hash is the same
-// before and after, and our tip is still canonical.
-func (w *Watcher) readRange(ctx context.Context, n Node, to uint64, at time.Time) error {
-	tip := w.canonical.tip()
-	for {
-		filter, version := w.filter()
-		before, err := n.Headers(ctx, []uint64{to})
-		if err != nil {
-			return err
-		}
-		var logs []rpc.Log
-		if len(filter.Contracts) > 0 {
-			if logs, err = n.LogsIn(ctx, tip.Number+1, to, filter); err != nil {
-				return err
-			}
-		}
-		after, err := n.Headers(ctx, []uint64{tip.Number, to})
-		if err != nil {
-			return err
-		}
-		if after[0].Hash != tip.Hash || after[1].Hash != before[0].Hash {
-			return errInconsistent // a reorg during the read: try again
-		}
-		changes, err := w.rowsOfRange(logs, tip.Number, to)
-		if err != nil {
-			return err
-		}
-		if err := w.commitRange(after[1], changes, version, at); !errors.Is(err, errFilterChanged) {
-			return err
-		}
-	}
-}
-
-// rowsOfRange groups the logs of a range by block. The blocks' times are unknown.
-func (w *Watcher) rowsOfRange(logs []rpc.Log, above, to uint64) ([]changeRow, error) {
-	slices.SortStableFunc(logs, func(a, b rpc.Log) int { return cmp.Compare(a.BlockNumber, b.BlockNumber) })
-	var rows []changeRow
-	for len(logs) > 0 {
-		h := rpc.Header{Number: logs[0].BlockNumber, Hash: logs[0].BlockHash}
-		n := 0
-		for n < len(logs) && logs[n].BlockHash == h.Hash {
-			n++
-		}
-		if h.Number <= above || h.Number > to {
-			return nil, errInconsistent // outside the range, or two blocks of one number
-		}
-		above = h.Number
-		rows = append(rows, changeRows(w.chain.ID, block{Header: h, changes: decodeLogs(w.chain.ID, h, logs[:n])}, false, "")...)
-		logs = logs[n:]
-	}
-	return rows, nil
-}
-
-// commitRange replaces the window by the range's last block.
-func (w *Watcher) commitRange(last rpc.Header, rows []changeRow, version uint64, at time.Time) error {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	if version != w.version {
-		return errFilterChanged
-	}
-	out := update{remove: w.canonical.blocks, add: []block{baseBlock(last)}, rows: rows}
-	count := 0
-	for _, r := range rows {
-		count += len(r.changes)
-	}
-	if count > maxChanges {
-		return fault.New("chain/watch.commitRange", fault.TooLarge, "%d changes up to block %d, limit %d", count, last.Number, maxChanges)
-	}
-	return w.replaceWindow(out, at)
+	return w.reset(ctx, n, head, at, "reorg deeper than the window, found after a gap")
 }

@@ -14,6 +14,12 @@
 // fetch_logs.go → logs_to_changes.go (ownership changes) → journal_commit_and_undo.go (journal
 // and window, in one transaction) → view.go (what readers see).
 //
+// # Resting
+//
+// With Chain.Rest, a chain that nobody needs is polled rarely (rest.go, follow_slowly.go). The blocks in between are
+// read in ranges (catch_up.go, read_span.go), so the journal stays complete, but the window becomes short. View is
+// Resting from then until the watcher has caught up after Wake, and no decision may use it.
+//
 // # Providers that lag
 //
 // A lagging node behind a load balancer may answer eth_getLogs with [] or null. So an empty result counts only if the

@@ -13,26 +13,24 @@ import (
 // blocks.
 const maxLogsByHash = 2
 
-// logsOf reads the logs of consecutive blocks, oldest first, in few calls.
-func logsOf(ctx context.Context, n Node, blocks []rpc.Header, f rpc.Filter) ([][]rpc.Log, error) {
-	if len(blocks) <= maxLogsByHash {
-		return n.LogsOf(ctx, blockHashes(blocks), f)
+// logsOf reads the logs of consecutive blocks, oldest first, in few calls. It skips the blocks at both ends whose blooms
+// rule them out.
+func (w *Watcher) logsOf(ctx context.Context, n Node, blocks []rpc.Header, f rpc.Filter) ([][]rpc.Log, error) {
+	first, end := 0, len(blocks)
+	for first < end && !w.mayHaveLogs(blocks[first], f) {
+		first++
 	}
-	out, err := logsInRange(ctx, n, blocks, f)
-	if err != nil {
-		return nil, err
+	for first < end && !w.mayHaveLogs(blocks[end-1], f) {
+		end--
 	}
-	// A range is requested by number, so an empty answer counts only if the last block is still
-	// the canonical one of that number.
-	last := blocks[len(blocks)-1]
-	now, err := n.Headers(ctx, []uint64{last.Number})
-	if err != nil {
-		return nil, err
+
+	out := make([][]rpc.Log, len(blocks))
+	if first == end {
+		return out, nil
 	}
-	if now[0].Hash != last.Hash {
-		return nil, errInconsistent
-	}
-	return out, nil
+	logs, err := logsInRange(ctx, n, blocks[first:end], f)
+	copy(out[first:], logs)
+	return out, err
 }
 
 // logsInRange reads a range, or its halves if the provider refuses that many blocks.
@@ -40,10 +38,13 @@ func logsInRange(ctx context.Context, n Node, blocks []rpc.Header, f rpc.Filter)
 	if len(blocks) <= maxLogsByHash {
 		return n.LogsOf(ctx, blockHashes(blocks), f)
 	}
-	logs, err := n.LogsIn(ctx, blocks[0].Number, blocks[len(blocks)-1].Number, f)
+	last := blocks[len(blocks)-1]
+	got, err := rpc.ReadSpan(ctx, n, rpc.Span{From: blocks[0].Number, To: last.Number, Filter: f})
 	switch {
+	case err == nil && got.Last.Hash != last.Hash: // a range is requested by number, and may be of another branch
+		return nil, errInconsistent
 	case err == nil:
-		return logsByBlock(logs, blocks)
+		return logsByBlock(got.Logs, blocks)
 	case ctx.Err() != nil || rpc.IsRefused(err) || rpc.IsBlockMissing(err):
 		return nil, err
 	}

@@ -28,6 +28,7 @@ type failer interface {
 // rig is a watcher on a fake chain.
 type rig struct {
 	linger  time.Duration
+	rest    time.Duration
 	t       failer
 	fake    *fakeChain
 	db      *kv.DB
@@ -58,7 +59,9 @@ func newRig(t failer) *rig {
 // start runs a watcher on the database of the previous one.
 func (r *rig) start() {
 	r.t.Helper()
-	w, err := watch.New(watch.Config{Chain: facts(), Keep: r.keep, Linger: r.linger,
+	chain := facts()
+	chain.Rest = r.rest
+	w, err := watch.New(watch.Config{Chain: chain, Keep: r.keep, Linger: r.linger,
 		Dial: func(context.Context, chains.Provider) (watch.Node, error) { return r.fake, nil }},
 		r.db, zap.NewNop(), watch.NewMetrics(prometheus.NewRegistry()))
 	if err != nil {

@@ -32,6 +32,9 @@ func (w *Watcher) commitBlocks(span trace.Span, undo int, add []block, version u
 	if undo+len(add) == 0 {
 		return nil
 	}
+	if undo > 0 {
+		w.noteDoubt()
+	}
 	out := update{remove: w.canonical.newest(undo), add: add}
 	changes := 0
 	parent := traceparent(span)
@@ -67,13 +70,34 @@ func (w *Watcher) reset(ctx context.Context, n Node, head rpc.Header, at time.Ti
 	if err != nil {
 		return err
 	}
-	w.log.Error("journal reset", zap.String("reason", why), zap.Uint64("block", base[0].Number))
+
+	level := zap.ErrorLevel
+	if w.Resting() { // the window is one block, and no session has to be checked again
+		level = zap.InfoLevel
+	}
+	w.log.Log(level, "journal reset", zap.String("reason", why), zap.Uint64("block", base[0].Number))
+
 	w.mu.Lock()
 	defer w.mu.Unlock()
+	w.noteDoubt()
 	return w.replaceWindow(update{remove: w.canonical.blocks, add: []block{baseBlock(base[0])}, generation: newGeneration()}, at)
 }
 
-// replaceWindow commits a window of one block. Needs w.mu.
+// noteDoubt records that what others have read of the window's blocks may be wrong. Used by Run alone.
+func (w *Watcher) noteDoubt() {
+	if !w.canonical.empty() {
+		w.doubtedUpTo.Store(w.canonical.tip().Number + uint64(w.chain.Window))
+		w.doubtedAt.Store(new(time.Now()))
+	}
+}
+
+// NoReorgFor reports whether the watcher follows the chain, and has found no reorg for so long.
+func (w *Watcher) NoReorgFor(d time.Duration) bool {
+	at, v := w.doubtedAt.Load(), w.View()
+	return v != nil && !v.Overdue && (at == nil || time.Since(*at) >= d)
+}
+
+// replaceWindow commits a window of the blocks that an update adds. Needs w.mu.
 func (w *Watcher) replaceWindow(out update, at time.Time) error {
 	if err := w.store.commit(out); err != nil {
 		return err

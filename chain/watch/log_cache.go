@@ -80,7 +80,7 @@ func (w *Watcher) LogsOf(ctx context.Context, blocks []model.Hash, f rpc.Filter)
 	}
 	var logs [][]rpc.Log
 	if headers := w.consecutive(missing); headers != nil {
-		logs, err = logsOf(ctx, n, headers, f)
+		logs, err = w.logsOf(ctx, n, headers, f)
 	} else {
 		logs, err = n.LogsOf(ctx, missing, f)
 	}

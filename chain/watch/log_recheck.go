@@ -15,7 +15,7 @@ import (
 
 const (
 	// logRecheckPolls is the number of poll intervals between second reads of logs: 5 to 20 s. One
-	// takes three calls for all blocks.
+	// takes two calls for all blocks.
 	logRecheckPolls = 5
 	// logRecheckAge is how old the first read must be, in poll intervals: nodes behind a load
 	// balancer are some hundred milliseconds apart.
@@ -59,7 +59,7 @@ func (w *Watcher) startLogRecheck(ctx context.Context, n Node) {
 	w.logRecheck = a
 	go func() { // ends with the calls; stopLogRecheck waits for it
 		defer close(a.done)
-		a.logs, a.err = logsOf(ctx, n, a.blocks, rpc.Filter{Contracts: contracts, Topics: events.Topics()})
+		a.logs, a.err = w.logsOf(ctx, n, a.blocks, rpc.Filter{Contracts: contracts, Topics: events.Topics()})
 	}()
 }
 
@@ -110,6 +110,7 @@ func (w *Watcher) applyLogRecheck() error {
 	}
 	if len(out.rows) > 0 {
 		w.lateEvents.Add(1)
+		w.noteDoubt()
 		if err := w.store.commit(out); err != nil {
 			return err
 		}

@@ -67,3 +67,17 @@ func (m *Metrics) contracts(c model.ChainID, count func() int) error {
 		ConstLabels: prometheus.Labels{"chain": chainLabel(c)},
 	}, func() float64 { return float64(count()) }))
 }
+
+// resting registers whether one chain rests.
+func (m *Metrics) resting(c model.ChainID, view func() *model.ChainView) error {
+	return m.reg.Register(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
+		Name:        "streamgate_chain_resting",
+		Help:        "1 while nobody needs the chain and its head is read on schedule. Its age may then reach node.chain_rest.",
+		ConstLabels: prometheus.Labels{"chain": chainLabel(c)},
+	}, func() float64 {
+		if v := view(); v != nil && v.RestsOnSchedule() {
+			return 1
+		}
+		return 0
+	}))
+}

@@ -38,12 +38,12 @@ func (d *headFeed) listen(ctx context.Context, n Node, w *Watcher) {
 				d.heads.Add(1)
 				w.announced.add(announced)
 			}
-			w.CheckHead()
+			w.pollNow()
 		})
 		heard := !d.silent.Swap(true)
 		if heard {
 			pauses.Reset()
-			w.CheckHead() // heads may have come while there was no subscription
+			w.pollNow() // heads may have come while there was no subscription
 		}
 		if err != nil && (heard || first) {
 			w.log.Info("no newHeads subscription, polling", zap.String("peer", n.Host()), zap.Error(err))

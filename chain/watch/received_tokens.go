@@ -21,6 +21,8 @@ const (
 	// maxReceivedWallets is the number of results that are cached, one for each wallet and
 	// contract.
 	maxReceivedWallets = 16_384
+	// seedOverlap is how many blocks of a seed are read again, in case a lagging node had left out their logs.
+	seedOverlap = 4
 )
 
 // receivedKey is a wallet and a contract.
@@ -78,20 +80,63 @@ func (w *Watcher) ReceivedTokens(ctx context.Context, contract model.Address, wa
 			return now.ids, nil
 		}
 	}
+
+	// A reorg may have replaced the newest blocks of what is known, so they are read again. Where ranges are short, a
+	// window takes dozens of calls. A seed that no reorg can have affected does not need that.
+	overlaps := []uint64{uint64(w.chain.Window)}
 	if w.seed != nil {
 		if ids, upTo, ok := w.seed(contract, wallet); ok && upTo > known.upTo {
 			known = receivedTokens{generation: view.Generation, upTo: min(upTo, view.Head.Number), ids: ids}
+			if upTo > w.doubtedUpTo.Load() && w.Watches(contract) {
+				overlaps = slices.Insert(overlaps, 0, seedOverlap)
+			}
 		}
 	}
-	// A reorg may have replaced the newest blocks: read them again.
-	from := known.upTo - min(known.upTo, uint64(w.chain.Window))
+
+	found := receivedTokens{generation: known.generation, upTo: view.Head.Number}
+	for _, overlap := range overlaps {
+		logs, err := w.receivedLogs(ctx, n, key, known.upTo-min(known.upTo, overlap), view.Head.Number)
+		if err != nil {
+			return nil, fault.Wrap(op, err)
+		}
+
+		found.ids = withReceived(known.ids, logs)
+		found = w.compareWithWindow(key, found)
+		if !found.complete.IsZero() {
+			break
+		}
+	}
+	w.received.Add(key, found)
+	return found.ids, nil
+}
+
+// withReceived adds the tokens of logs to a list. The result is never nil, which would mean unknown.
+func withReceived(known []string, logs []rpc.Log) []string {
+	ids := slices.Clone(known)
+	for _, l := range logs {
+		if id, ok := events.ReceivedToken(l); ok {
+			ids = slices.DeleteFunc(ids, func(o string) bool { return o == id })
+			ids = append(ids, id)
+		}
+	}
+	return append([]string{}, ids[max(0, len(ids)-maxReceived):]...)
+}
+
+// receivedLogs returns the logs of a range by which a wallet received tokens.
+func (w *Watcher) receivedLogs(ctx context.Context, n Node, key receivedKey, from, last uint64) (all []rpc.Log, err error) {
+	const op = "chain/watch.receivedLogs"
 	recipient := model.Hash{} // as a log topic
-	copy(recipient[len(recipient)-len(wallet):], wallet[:])
-	f := rpc.Filter{Contracts: []model.Address{contract}, Topics: events.ReceivedTopics(), Third: &recipient}
-	ids := slices.Clone(known.ids)
-	step := view.Head.Number - from + 1
-	for reads := uint64(0); from <= view.Head.Number; {
-		to := min(from+step-1, view.Head.Number)
+	copy(recipient[len(recipient)-len(key.wallet):], key.wallet[:])
+	f := rpc.Filter{Contracts: []model.Address{key.contract}, Topics: events.ReceivedTopics(), Third: &recipient}
+
+	if spans, ok := n.(rpc.SpanReader); ok && last-from <= 2*uint64(w.chain.Window) {
+		got, err := spans.ReadSpan(ctx, rpc.Span{From: from, To: last, Filter: f})
+		return got.Logs, fault.As(op, fault.Stale, err)
+	}
+
+	step := last - from + 1
+	for reads := uint64(0); from <= last; {
+		to := min(from+step-1, last)
 		logs, err := n.LogsIn(ctx, from, to, f)
 		if err != nil {
 			if ctx.Err() != nil || step == 1 || rpc.IsBlockUnavailable(err) || rpc.IsBlockMissing(err) || rpc.IsRefused(err) { // a smaller range does not help
@@ -102,23 +147,13 @@ func (w *Watcher) ReceivedTokens(ctx context.Context, contract model.Address, wa
 		}
 		// Refuse as soon as the accepted range shows that it takes too many requests: repeated
 		// attempts must not use up the provider's budget.
-		if reads++; reads+(view.Head.Number-to+step-1)/step > maxRangeReads {
+		if reads++; reads+(last-to+step-1)/step > maxRangeReads {
 			return nil, fault.New(op, fault.Unsupported, "%s: provider %s returns logs of only %d blocks at a time, too few to find a wallet's tokens: set token_ids in the gate", w.chain, n.Host(), step)
 		}
-		for _, l := range logs {
-			if id, ok := events.ReceivedToken(l); ok {
-				ids = slices.DeleteFunc(ids, func(o string) bool { return o == id })
-				ids = append(ids, id)
-			}
-		}
+		all = append(all, logs...)
 		from = to + 1
 	}
-	ids = slices.Clone(ids[max(0, len(ids)-maxReceived):])
-	if ids == nil {
-		ids = []string{} // empty, not unknown
-	}
-	w.received.Add(key, w.compareWithWindow(key, receivedTokens{generation: known.generation, upTo: view.Head.Number, ids: ids}))
-	return ids, nil
+	return all, nil
 }
 
 // compareWithWindow extends a list to the tip if the contract is watched, and the window gives the

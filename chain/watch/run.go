@@ -79,11 +79,25 @@ func (w *Watcher) followProvider(ctx context.Context, p chains.Provider) (peer s
 	return n.Host(), w.followHead(ctx, n)
 }
 
-// followHead syncs whenever a head is announced or the poll interval has passed.
-func (w *Watcher) followHead(ctx context.Context, n Node) error {
+// followHead follows the chain closely while somebody needs it, and otherwise slowly.
+func (w *Watcher) followHead(ctx context.Context, n Node) (err error) {
 	w.node.Store(&n)
 	defer w.node.Store(nil)
 	w.log.Info("provider connected", zap.String("peer", n.Host()))
+
+	for slowly := w.Resting(); err == nil && ctx.Err() == nil; slowly = !slowly {
+		if slowly {
+			err = w.followSlowly(ctx, n)
+		} else {
+			err = w.followClosely(ctx, n)
+		}
+	}
+	return err
+}
+
+// followClosely syncs whenever a head is announced or the poll interval has passed. It returns nil when the chain may
+// rest, or ctx ends.
+func (w *Watcher) followClosely(ctx context.Context, n Node) error {
 	var logs sync.WaitGroup
 	defer logs.Wait()
 	ctx, cancel := context.WithCancel(ctx)
@@ -127,11 +141,12 @@ func (w *Watcher) followHead(ctx context.Context, n Node) error {
 				fresh = false
 				w.noNewerHead(time.Now())
 			}
-			if err := w.checkStalled(n); err != nil {
+			if err := w.afterSync(ctx, n); err != nil {
 				return err
 			}
-			if err := w.dropNeedless(time.Now()); err != nil {
-				w.log.Warn("needless contracts not dropped yet", zap.Error(err))
+			w.endRest()
+			if w.mayRest() {
+				return nil
 			}
 			w.startLogRecheck(ctx, n)
 		}
@@ -151,6 +166,21 @@ func (w *Watcher) followHead(ctx context.Context, n Node) error {
 		}
 		timer.Reset(wait)
 	}
+}
+
+// afterSync returns an error if the provider's head is not the chain's. It also does the housekeeping.
+func (w *Watcher) afterSync(ctx context.Context, n Node) error {
+	if err := w.checkAfterRest(ctx, n); err != nil {
+		return err
+	}
+	if err := w.checkStalled(n); err != nil {
+		return err
+	}
+
+	if err := w.dropNeedless(time.Now()); err != nil {
+		w.log.Warn("needless contracts not dropped yet", zap.Error(err))
+	}
+	return nil
 }
 
 // isGone reports whether retrying at this provider is pointless: a whole deadline passed without

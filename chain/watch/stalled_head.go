@@ -1,6 +1,7 @@
 package watch
 
 import (
+	"context"
 	"time"
 
 	"go.uber.org/zap"
@@ -54,6 +55,44 @@ func (w *Watcher) checkStalled(n Node) error {
 	}
 	w.log.Debug("chain is quiet", zap.Uint64("block", tip))
 	w.noNewerHead(time.Now())
+	return nil
+}
+
+// newestAwaiter is a MultiProviderNode that can also wait for the others' heads.
+type newestAwaiter interface {
+	AwaitNewest(ctx context.Context) uint64
+}
+
+// othersWait is how long a waking watcher waits for the heads of other providers.
+const othersWait = time.Second
+
+// checkAfterRest returns an error if the provider got stuck since the last poll of a resting chain. Its head may have
+// moved all the same, so this goes by the head's timestamp.
+func (w *Watcher) checkAfterRest(ctx context.Context, n Node) error {
+	s, tip := w.state.Load(), w.canonical.tip()
+	_, stuck := s.pace.intervals(w.chain)
+	others, ok := n.(newestAwaiter)
+	if !ok || !w.Resting() || s.clock.now(s.confirmed).Sub(tip.Time) < stuck/4 {
+		return nil
+	}
+
+	waiting, cancel := context.WithTimeout(ctx, othersWait)
+	defer cancel()
+	newest := others.AwaitNewest(waiting)
+	if newest <= tip.Number {
+		return nil
+	}
+
+	// The chain has moved on while we asked, so a provider that works has done so too.
+	head, err := n.Latest(context.WithoutCancel(ctx))
+	if err != nil {
+		return err
+	}
+	tolerated := uint64(stuck / 4 / s.pace.measured)
+	if head.Number == tip.Number || head.Number+tolerated < newest {
+		return fault.New("chain/watch.checkAfterRest", fault.Stale, "%s: head is block %d, other providers are at %d",
+			w.chain, head.Number, newest)
+	}
 	return nil
 }
 

@@ -3,7 +3,6 @@ package watch
 import (
 	"context"
 	"errors"
-	"slices"
 	"time"
 
 	"github.com/streamgate/streamgate/chain/rpc"
@@ -58,8 +57,9 @@ func (w *Watcher) step(ctx context.Context, n Node, head rpc.Header, at time.Tim
 	case head.Hash == tip.Hash:
 		w.rewinds = 0
 		return true, nil
-	case head.Number > tip.Number+uint64(w.chain.Window):
-		return false, w.catchUp(ctx, n, head, at)
+	case w.isGap(head, at):
+		w.rewinds = 0
+		return w.catchUp(ctx, n, head, at)
 	case head.Number > tip.Number+1:
 		more, err := n.Headers(ctx, blockNumbers(tip.Number+1, min(head.Number, tip.Number+stepBlocks)))
 		if err != nil {
@@ -85,11 +85,18 @@ func (w *Watcher) startWindow(ctx context.Context, n Node, head rpc.Header, at t
 	if err != nil {
 		return err
 	}
+	w.doubtedUpTo.Store(base[0].Number) // an index may be left from an earlier database
 	return w.commitBlocks(nil, 0, []block{baseBlock(base[0])}, 0, at)
 }
 
 // switchBranch walks from the head down to our blocks by parent hash, then moves the tip.
 func (w *Watcher) switchBranch(ctx context.Context, n Node, head rpc.Header, at time.Time) (bool, error) {
+	// After a rest the window is so short that a lagging node's head may be below it.
+	if head.Number < w.canonical.blocks[0].Number && w.rewinds+1 < minRewinds {
+		w.rewinds++
+		return false, fault.As("chain/watch.switchBranch", fault.Unavailable, errBehind)
+	}
+
 	way, err := w.canonical.walkFrom(head)
 	for err == nil {
 		parent, more := way.next()
@@ -147,27 +154,27 @@ func (w *Watcher) moveTip(ctx context.Context, n Node, undo int, fresh []rpc.Hea
 
 // fetchEvents reads the logs of blocks and decodes them.
 func (w *Watcher) fetchEvents(ctx context.Context, n Node, fresh []rpc.Header, f rpc.Filter, version uint64) ([]block, error) {
-	add := make([]block, len(fresh))
-	for i, h := range fresh {
-		add[i] = block{Header: h, fetchedAt: time.Now(), complete: len(f.Contracts) == 0 || !w.mayHaveLogs(h, f)}
-	}
-	if !slices.ContainsFunc(add, func(b block) bool { return !b.complete }) {
-		return add, nil
-	}
 	hashes := blockHashes(fresh)
 	logs, there := w.prefetchedLogs(hashes, version)
 	if !there {
 		var err error
-		if logs, err = logsOf(ctx, n, fresh, f); err != nil {
+		if logs, err = w.logsOf(ctx, n, fresh, f); err != nil {
 			return nil, err
 		}
 	}
 	w.cacheLogs(hashes, f, logs)
-	for i := range add {
-		add[i].changes = decodeLogs(w.chain.ID, fresh[i], logs[i])
-		add[i].complete = add[i].complete || len(logs[i]) > 0 // a node that has one log of a block has all
+
+	add := make([]block, len(fresh))
+	for i, h := range fresh {
+		add[i] = w.newBlock(h, logs[i], f)
 	}
 	return add, nil
+}
+
+// newBlock decodes the logs that were just read for a block with a filter.
+func (w *Watcher) newBlock(h rpc.Header, logs []rpc.Log, f rpc.Filter) block {
+	return block{Header: h, changes: decodeLogs(w.chain.ID, h, logs), fetchedAt: time.Now(),
+		complete: len(logs) > 0 || !w.mayHaveLogs(h, f)} // a node that has one log of a block has all
 }
 
 // blockNumbers lists the numbers between its arguments, both included.

@@ -27,6 +27,7 @@ type state struct {
 // one or do not answer, its age counts from its last move. View is nil before the first
 // confirmation of this process.
 func (w *Watcher) View() *model.ChainView {
+	due := w.rest.due.Load() // first: once it is nil, the state is one from after the rest
 	s := w.state.Load()
 	if s.confirmed.IsZero() {
 		return nil
@@ -35,6 +36,8 @@ func (w *Watcher) View() *model.ChainView {
 	if _, stuck := s.pace.intervals(w.chain); s.stalledFor() > stuck {
 		v.Age = max(v.Age, s.stalledFor())
 	}
+	v.Resting = due != nil
+	v.Overdue = v.Resting && time.Since(*due) > restGrace
 	return v
 }
 
@@ -66,8 +69,8 @@ func (w *Watcher) Now() time.Time {
 	return s.clock.now(time.Now())
 }
 
-// HeadChanged returns a channel that is closed when View's head changes. Take it before View, or
-// a change in between is missed.
+// HeadChanged returns a channel that is closed when View's head changes, or a rest ends. Take it before View,
+// or a change in between is missed.
 func (w *Watcher) HeadChanged() <-chan struct{} {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -109,6 +112,11 @@ func (w *Watcher) publish(at time.Time) {
 	w.state.Store(&state{window: window, confirmed: old.confirmed, movedAt: at, newestAt: old.newestAt, pace: old.pace, clock: old.clock.observe(w.canonical.tip().Time, at, old.confirmed),
 		seq: j.Last(), generation: j.Generation()})
 	w.metrics.head.WithLabelValues(chainLabel(w.chain.ID)).Set(float64(w.canonical.tip().Number))
+	w.signalHead()
+}
+
+// signalHead wakes those who wait for HeadChanged. Needs w.mu.
+func (w *Watcher) signalHead() {
 	close(w.headChanged)
 	w.headChanged = make(chan struct{})
 }
@@ -120,6 +128,8 @@ func (w *Watcher) confirm(tip model.Hash, at time.Time) {
 	if w.canonical.tip().Hash != tip {
 		return
 	}
+	w.spanBlocks, w.failedCatchUps = firstSpan, 0
+
 	s := *w.state.Load()
 	if s.clock.measuredAt.IsZero() { // the tip was loaded from disk
 		s.clock = s.clock.observe(w.canonical.tip().Time, at, time.Time{})

@@ -23,6 +23,7 @@ const watchPause = 100 * time.Millisecond
 // journal says otherwise. Contracts that are watched already cost nothing.
 func (w *Watcher) Watch(ctx context.Context, contracts ...model.Address) error {
 	const op = "chain/watch.Watch"
+	w.Wake()
 	w.demand.note(time.Now(), contracts) // the subscription connects while the first viewer is decided
 	if len(w.unwatched(contracts)) == 0 {
 		return nil
@@ -99,7 +100,7 @@ func (w *Watcher) readWindowLogs(ctx context.Context, contracts []model.Address)
 	if len(window) == 0 {
 		return fault.New("chain/watch.readWindowLogs", fault.Stale, "%s: head not known yet", w.chain)
 	}
-	logs, err := logsOf(ctx, n, window, rpc.Filter{Contracts: contracts, Topics: events.Topics()})
+	logs, err := w.logsOf(ctx, n, window, rpc.Filter{Contracts: contracts, Topics: events.Topics()})
 	if err != nil {
 		return err
 	}

@@ -77,6 +77,13 @@ type Watcher struct {
 	lateEvents atomic.Uint64              // how often a second read of logs found changes that the first had missed
 
 	announced announcements
+	rest      rest
+
+	shared  atomic.Pointer[[]model.Address] // see ShareGaps
+	lastGap atomic.Pointer[cachedGap]
+	// doubtedUpTo is the block up to which a seed may be wrong: a window above the last reorg, late event or restart.
+	doubtedUpTo atomic.Uint64
+	doubtedAt   atomic.Pointer[time.Time] // when that happened; nil for never
 
 	transfers chan []model.OwnershipChange // see Announced
 	demand    *demand
@@ -95,6 +102,10 @@ type Watcher struct {
 	logRecheckAt time.Time
 	droppedAt    time.Time // when it last looked for needless contracts
 	rewinds      int       // how often in a row a provider reported one of our older blocks as the head
+
+	// Since the last confirmation:
+	spanBlocks     uint64 // how many blocks catchUp reads at a time
+	failedCatchUps int
 }
 
 // New creates a watcher that continues from what the database has of its chain. Chains may share
@@ -135,7 +146,9 @@ func New(cfg Config, db *kv.DB, log *zap.Logger, m *Metrics) (*Watcher, error) {
 		metrics: m, tracer: otel.Tracer("streamgate/chain/watch"), wake: make(chan struct{}, 1), watchSlot: make(chan struct{}, 1), headChanged: make(chan struct{}),
 		transfers: make(chan []model.OwnershipChange, maxAnnouncedBatches),
 		demand:    newDemand(cmp.Or(cfg.Linger, defaultLinger), cfg.Chain.MaxLogRate),
-		canonical: canonical{blocks: blocks, window: cfg.Chain.Window}, contracts: map[model.Address]bool{}, version: 1}
+		canonical: canonical{blocks: blocks, window: cfg.Chain.Window}, contracts: map[model.Address]bool{}, version: 1, spanBlocks: firstSpan}
+	w.Wake()
+	w.noteDoubt()
 	for _, c := range contracts {
 		w.contracts[c] = true
 	}
@@ -144,7 +157,8 @@ func New(cfg Config, db *kv.DB, log *zap.Logger, m *Metrics) (*Watcher, error) {
 	w.state.Store(&state{window: w.canonical.headers(), movedAt: time.Now(),
 		pace: blockPace{expected: cfg.Chain.BlockTime, measured: cfg.Chain.BlockTime}, seq: s.journal.Last(), generation: s.journal.Generation()})
 	watched := func() int { return len(*w.ready.Load()) }
-	return w, fault.As(op, fault.Conflict, errors.Join(m.age(cfg.Chain.ID, w.View), m.contracts(cfg.Chain.ID, watched)))
+	return w, fault.As(op, fault.Conflict, errors.Join(m.age(cfg.Chain.ID, w.View), m.resting(cfg.Chain.ID, w.View),
+		m.contracts(cfg.Chain.ID, watched)))
 }
 
 // Chain returns the chain that w follows.
@@ -153,8 +167,14 @@ func (w *Watcher) Chain() chains.Chain { return w.chain }
 // Journal returns the list of changes that w writes.
 func (w *Watcher) Journal() *Journal { return w.store.journal }
 
-// CheckHead makes the watcher check the head now.
+// CheckHead wakes the watcher, and makes it check the head now.
 func (w *Watcher) CheckHead() {
+	w.Wake()
+	w.pollNow()
+}
+
+// pollNow makes the watcher check the head now, whether it rests or not.
+func (w *Watcher) pollNow() {
 	select {
 	case w.wake <- struct{}{}:
 	default:

@@ -49,7 +49,13 @@ type ChainView struct {
 	// Seq is the newest journal entry up to Head, and Generation that of the journal; 0 for
 	// a node without one. They are not sent to other nodes.
 	Seq, Generation uint64
+	// Resting is set while the watcher follows the chain slowly, and until it has caught up after that. No decision may
+	// use such a head, whatever its age. Overdue is set if the watcher has also missed a poll.
+	Resting, Overdue bool
 }
+
+// RestsOnSchedule reports whether the head is old only because nobody needs the chain.
+func (v ChainView) RestsOnSchedule() bool { return v.Resting && !v.Overdue }
 
 // CallBudget limits the calls to an RPC provider.
 type CallBudget struct {

@@ -25,6 +25,8 @@ type ChainStatus struct {
 	// Age is the time since the head was last confirmed, negative for never.
 	Age time.Duration `json:"age_ns"`
 	Gas *GasStatus    `json:"gas,omitempty"` // nil if the node does not watch the fees
+	// Resting is set while nobody needs the chain, and its head is read on schedule. A high Age is then no fault.
+	Resting bool `json:"resting,omitempty"`
 	// The rest is only set by watchers.
 	Finalized uint64           `json:"finalized,omitempty"`     // newest finalized block, 0 if unknown
 	BlockTime time.Duration    `json:"block_time_ns,omitempty"` // measured
@@ -49,6 +51,10 @@ type ProviderStatus struct {
 	LogRange  uint64        `json:"log_range,omitempty"` // blocks in one eth_getLogs, 0 if unknown
 	Reads     string        `json:"reads,omitempty"`     // how reads are batched
 	Lacks     []string      `json:"lacks,omitempty"`     // missing helper contracts
+
+	// PerMonth is the calls of 30 days at the rate that was measured over the last MeasuredOver.
+	PerMonth     uint64        `json:"projected_calls_per_month,omitempty"`
+	MeasuredOver time.Duration `json:"measured_over_ns,omitempty"`
 }
 
 // GasStatus has the fees of a chain in wei per gas, except L1Data.

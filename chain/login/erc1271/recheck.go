@@ -81,7 +81,7 @@ func (k *Checker) notify(ctx context.Context) {
 // recheck checks vouchers at the head, and reports whether some are left.
 func (k *Checker) recheck(ctx context.Context, r *trackedChain) (left bool) {
 	v := r.chain.View()
-	if v == nil || v.Age > maxViewAge {
+	if v == nil || v.Resting || v.Age > maxViewAge {
 		return true
 	}
 	due, left := r.next(v.Head, time.Now())

@@ -201,7 +201,7 @@ func (r *trackedChain) head(ctx context.Context, floor uint64) (model.BlockRef, 
 	for {
 		moved := r.chain.HeadChanged()
 		v := r.chain.View()
-		if v != nil && v.Age <= maxViewAge && v.Head.Number >= floor {
+		if v != nil && !v.Resting && v.Age <= maxViewAge && v.Head.Number >= floor {
 			return v.Head, nil
 		}
 		r.chain.CheckHead()

@@ -29,7 +29,8 @@
 // While transactions are pending, the origin polls the head four times a block, at intervals of 0.25 to 1 s. For all
 // payments together, it reads the nonce, the tip and the balance at most once a block, and up to two earlier headers to
 // find reorgs. It asks for a receipt only when the nonce shows that the transaction is mined. For an hour afterwards it
-// polls less and less often, down to every 30 s.
+// polls less and less often, down to every 30 s. While the chain rests, it reads only the balance, and leaves the
+// search for reorgs to the node's watcher (rest.go).
 //
 // # Why there is one sender
 //

@@ -32,7 +32,9 @@ type Config struct {
 	Signer    operator.Signer
 	// Poll is how often the head is read while a payment is pending; 0 for a quarter of the block time.
 	Poll time.Duration
-	Log  *zap.Logger
+	// Paying is called again and again while a transaction is pending. It must not block, and may be nil.
+	Paying func()
+	Log    *zap.Logger
 }
 
 // Sender sends the transactions of one key on one chain. Call Run once; the other methods are safe for concurrent
@@ -89,7 +91,10 @@ func (s *Sender) Run(ctx context.Context, fillerLog func() model.PaymentLog) err
 	s.fillerLog = fillerLog
 	for ctx.Err() == nil {
 		s.adoptResumed()
-		if !s.nextPoll().After(time.Now()) {
+		if s.cfg.Paying != nil && s.hasPending() {
+			s.cfg.Paying()
+		}
+		if !s.nextPoll().After(time.Now()) && !s.skipsPollAtRest(ctx) {
 			s.logFailure(ctx, s.poll(ctx))
 		}
 		moreRequests := s.sendRequests(ctx)

@@ -41,6 +41,8 @@ type Config struct {
 	Chain chains.Chain
 	// Dial connects to one of the chain's providers.
 	Dial func(ctx context.Context, p chains.Provider) (Source, error)
+	// Resting reports whether the fees should be read rarely; nil for never.
+	Resting func() bool
 }
 
 // Monitor monitors one chain's fees. Call Run once; the other methods are safe for concurrent
@@ -55,6 +57,7 @@ type Monitor struct {
 	history history
 	status  model.GasStatus
 	readAt  time.Time // when status was read, zero for never
+	triedAt time.Time
 }
 
 // New creates a monitor.
@@ -77,7 +80,10 @@ func (m *Monitor) Run(ctx context.Context) error {
 	defer tick.Stop()
 	for {
 		var err error
-		if s, err = m.readFees(ctx, s); err != nil && ctx.Err() == nil {
+		if !m.repeatAtRest(time.Now()) {
+			s, err = m.readFees(ctx, s)
+		}
+		if err != nil && ctx.Err() == nil {
 			m.metrics.failures.WithLabelValues(label(m.cfg.Chain.ID)).Inc()
 			m.log.Info("reading fees failed", zap.Error(err))
 		}
@@ -87,6 +93,22 @@ func (m *Monitor) Run(ctx context.Context) error {
 		case <-tick.C:
 		}
 	}
+}
+
+// repeatAtRest reports whether the last reading will do, and then repeats it in the history, which has a price for
+// each minute.
+func (m *Monitor) repeatAtRest(now time.Time) bool {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+
+	if m.cfg.Resting == nil || !m.cfg.Resting() || now.Sub(m.triedAt) >= chains.RoutineAtRest {
+		m.triedAt = now
+		return false
+	}
+	if !m.readAt.IsZero() {
+		m.history.add(now, m.status.Price)
+	}
+	return true
 }
 
 // readFees reads the fees once. It returns the source for the next reading, nil to connect again.

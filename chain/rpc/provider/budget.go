@@ -31,6 +31,7 @@ type budget struct {
 	turn   chan struct{} // held by the call without priority that gets the next tokens
 	day    int64         // days since 1970 in UTC, as providers count
 	used   uint64        // calls of that day
+	usage  usage
 }
 
 func newBudget(b model.CallBudget) budget {
@@ -51,6 +52,7 @@ func (b *budget) take(now time.Time, n int) bool {
 		return false
 	}
 	b.used += uint64(n)
+	b.usage.add(now, n)
 	return true
 }
 

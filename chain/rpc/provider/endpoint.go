@@ -33,6 +33,7 @@ type endpoint struct {
 	lost      time.Time // when a connection last failed
 	head      uint64    // the newest head that it reported
 	headAt    time.Time
+	probedAt  time.Time
 	behind    uint64 // blocks behind the highest known head
 	lagged    int    // polls in a row that found it lagging
 	failures  uint64

@@ -41,6 +41,7 @@ type harness struct {
 	alice   *operator.Operator
 	bob     model.Wallet
 	pass    model.Address
+	rest    time.Duration // set it before start
 	proxies []*rpctest.Proxy
 	pool    *provider.Pool
 	watcher *watch.Watcher
@@ -116,6 +117,7 @@ func (h *harness) start(cfg chains.Config) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	c.Rest = h.rest
 	reg := prometheus.NewRegistry()
 	if h.pool, err = provider.New(provider.Config{Chain: c, Dial: provider.Dialer(c, rpc.NewMetrics(reg))}, zap.NewNop(), provider.NewMetrics(reg)); err != nil {
 		t.Fatal(err)
@@ -128,6 +130,7 @@ func (h *harness) start(cfg chains.Config) {
 	if h.watcher, err = watch.New(watch.Config{Chain: c, Dial: dial}, db, zap.NewNop(), watch.NewMetrics(reg)); err != nil {
 		t.Fatal(err)
 	}
+	h.pool.Serve(h.watcher)
 	if h.decider, err = entitlement.New(h.watcher); err != nil {
 		t.Fatal(err)
 	}

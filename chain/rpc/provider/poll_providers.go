@@ -38,18 +38,36 @@ func (p *Pool) Run(ctx context.Context) error {
 			return nil
 		case <-p.pollNow:
 			p.pollIdle(ctx, clients)
-			continue
+		case polled := <-p.pollAndTell:
+			p.pollIdle(ctx, clients)
+			close(polled)
 		case <-tick.C:
+			p.probeAll(ctx, clients)
 		}
+	}
+}
 
-		closeRemoved(clients)
-		for _, s := range p.endpoints() {
-			if !s.inUse() {
-				s.force(time.Now()) // nobody else would notice that a key or a quota has been repaired
-			}
-			p.probe(ctx, s, clients)
+// probeAll probes the providers that are due, and compares their heads.
+func (p *Pool) probeAll(ctx context.Context, clients map[*endpoint]Client) {
+	closeRemoved(clients)
+
+	resting := p.Resting()
+	for _, s := range p.endpoints() {
+		if resting && !s.isDueAtRest(time.Now()) {
+			continue
 		}
+		if !s.inUse() {
+			s.force(time.Now()) // nobody else would notice that a key or a quota has been repaired
+		}
+		s.noteProbe(time.Now())
+		p.probe(ctx, s, clients)
+	}
+
+	if !resting { // the heads of a resting chain are minutes apart
 		p.compare(time.Now())
+	}
+	for _, s := range p.endpoints() {
+		s.export()
 	}
 }
 
@@ -109,7 +127,6 @@ func (p *Pool) compare(now time.Time) {
 		if behind := s.updateLag(best, most, now); behind > most {
 			p.log.Info("provider lags", zap.String("peer", s.provider.Host()), zap.Uint64("blocks", behind))
 		}
-		s.export()
 	}
 }
 

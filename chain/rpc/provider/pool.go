@@ -60,6 +60,9 @@ type Pool struct {
 	dials   atomic.Uint64               // calls of Dial
 	watched atomic.Bool                 // whether a watcher has asked for a connection
 
+	pollAndTell chan chan struct{} // like pollNow; Run closes the value afterwards
+	watcher     Watcher            // nil if this node has none
+
 	mu          sync.Mutex // guards the rest
 	lastIndex   int        // of an endpoint
 	disagreedAt map[[2]*endpoint]time.Time
@@ -73,7 +76,8 @@ func New(cfg Config, log *zap.Logger, m *Metrics) (*Pool, error) {
 		return nil, fault.New(op, fault.Invalid, "chain %d has %d providers: need a chain id, a provider (or a quorum of them) and Dial", cfg.Chain.ID, len(cfg.Chain.Providers))
 	}
 	p := &Pool{cfg: cfg, chain: cfg.Chain, log: log.Named("provider").With(zap.Uint64("chain", uint64(cfg.Chain.ID))),
-		metrics: m, pollNow: make(chan struct{}, 1), disagreedAt: map[[2]*endpoint]time.Time{}}
+		metrics: m, pollNow: make(chan struct{}, 1), pollAndTell: make(chan chan struct{}),
+		disagreedAt: map[[2]*endpoint]time.Time{}}
 	p.current.Store(new([]*endpoint))
 	return p, p.Replace(cfg.Chain.Providers)
 }

@@ -41,6 +41,9 @@ func (p *Pool) Replace(providers []chains.Provider) error {
 		maps.DeleteFunc(p.disagreedAt, func(pair [2]*endpoint, _ time.Time) bool { return slices.Contains(pair[:], s) })
 		p.metrics.forget(p.chain.ID, s.provider.Host())
 	}
+	if p.watcher != nil {
+		p.watcher.CheckHead() // it may be resting on a provider that has gone
+	}
 	return nil
 }
 

@@ -1,6 +1,7 @@
 package provider
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -30,7 +31,9 @@ func (s *endpoint) status(now time.Time) model.ProviderStatus {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	out := model.ProviderStatus{Host: s.provider.Host(), Used: s.users > 0, State: s.breaker.state.String(), Head: s.head, Behind: s.behind,
-		Failures: s.failures, LastError: s.lastErr, PerSecond: s.budget.limits.PerSecond, PerDay: s.budget.limits.PerDay, LogRange: s.ranges.limit}
+		Failures: s.failures, LastError: s.lastErr, PerSecond: s.budget.limits.PerSecond, PerDay: s.budget.limits.PerDay,
+		LogRange: cmp.Or(s.limits.LogRange(), s.ranges.limit)}
+	out.PerMonth, out.MeasuredOver = s.budget.usage.perMonth(now)
 	if s.budget.day == now.Unix()/86400 {
 		out.Today = s.budget.used
 	}

@@ -48,6 +48,9 @@ func (p *Proxy) one(raw []byte, f Fault) []byte {
 	if latest && f.Behind > 0 {
 		c.Params[0] = p.lower(f.Behind)
 	}
+	if latest && f.StuckAt > 0 {
+		c.Params[0] = fmt.Appendf(nil, `"%#x"`, f.StuckAt)
+	}
 	if answer := p.paymentFault(&c, f); answer != nil {
 		return answer
 	}
@@ -63,6 +66,9 @@ func (p *Proxy) one(raw []byte, f Fault) []byte {
 	answer, err := p.forward(asked)
 	if err != nil {
 		return c.refuse(-32603, err.Error())
+	}
+	if f.FullBlooms {
+		answer = logsBloom.ReplaceAll(answer, []byte(`"logsBloom":"0x`+strings.Repeat("ff", 256)+`"`))
 	}
 	if latest && f.BadHash {
 		return otherHash(answer)
@@ -131,6 +137,8 @@ func (p *Proxy) lacks(c *call, blocks uint64) []byte {
 	}
 	return nil
 }
+
+var logsBloom = regexp.MustCompile(`"logsBloom":"0x[0-9a-f]*"`)
 
 var blockHash = regexp.MustCompile(`(?:\["|"blockHash":")(0x[0-9a-f]{64})"`)
 

@@ -33,6 +33,7 @@ type Fault struct {
 	Pruned   bool       // has neither logs nor state
 	Cut      bool       // disconnects in the middle of a response
 	Behind   uint64     // reports a head that many blocks lower
+	StuckAt  uint64     // reports this block as its head
 	BadHash  bool       // changes the hash of its head
 	NoLogs   bool       // returns no logs for any block
 	ReadAt   model.Hash // reads contracts at this block, whichever is requested
@@ -60,6 +61,9 @@ type Fault struct {
 	EarlyHash     model.Hash
 	// FreePlan refuses ranges of more than 5 blocks as QuickNode does, with HTTP 413.
 	FreePlan bool
+	// FullBlooms gives each block a bloom that rules out nothing, as on a busy chain.
+	FullBlooms bool
+	NoSockets  bool // refuses new WebSockets
 
 	late bool // this request reaches the lagging node
 }

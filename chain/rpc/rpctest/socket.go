@@ -24,7 +24,7 @@ func (p *Proxy) Sockets() int {
 // tunnel connects a client's WebSocket to the node. While the proxy is frozen, nothing passes.
 func (p *Proxy) tunnel(w http.ResponseWriter, r *http.Request) {
 	hijacker, ok := w.(http.Hijacker)
-	if !ok {
+	if f, _ := p.now(); !ok || f.NoSockets {
 		http.Error(w, "no socket here", http.StatusNotImplemented)
 		return
 	}
