@@ -164,6 +164,7 @@ func (b *Base) readChains(*Parts) error {
 		if err != nil {
 			return err
 		}
+		chain.Rest = b.Conf.Node.ChainRest
 		b.Chains = append(b.Chains, chain)
 	}
 	b.Gates = gate.Known{Chains: chains.Confirmations(b.Chains), Registries: chains.Registries(b.Chains), Names: chains.Names(b.Chains)}

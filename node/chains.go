@@ -53,8 +53,8 @@ func (v ChainView) stale() (time.Duration, bool) {
 	if v.Poll != nil {
 		poll = v.Poll()
 	}
-	age := v.Status().Age
-	return age, age < 0 || age > max(staleAfter, stalePolls*poll)
+	s := v.Status()
+	return s.Age, s.Age < 0 || (!s.Resting && s.Age > max(staleAfter, stalePolls*poll))
 }
 
 // chainCheck reports stale chains.

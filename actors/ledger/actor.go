@@ -58,6 +58,8 @@ func (a *shell) Receive(c actor.Context) {
 		a.apply(membersChanged{a.publishers()})
 	case alarm:
 		a.apply(ticked{})
+	case chainWanted:
+		a.apply(m)
 	case result:
 		a.apply(m.event)
 	default:
@@ -190,7 +192,11 @@ func (a *shell) carryOut(ef effect) {
 		l.sessions.HeadAdvanced(ef.Head)
 	case confirmChain:
 		l.views.set(ef.Chain, func(v *chainView) { v.confirmed = ef.At })
-		l.metrics.age.Observe(time.Since(ef.At).Seconds())
+		if !l.Resting(ef.Chain) {
+			l.metrics.age.Observe(time.Since(ef.At).Seconds())
+		}
+	case noteResting:
+		l.views.set(ef.Chain, func(v *chainView) { v.rested = ef.At })
 	case reportStale:
 		l.log.Warn("chain went stale", zap.Uint64("chain", uint64(ef.Chain)))
 		l.metrics.fresh(ef.Chain, false)
@@ -243,6 +249,9 @@ func (l *Ledger) pull(ctx context.Context, ef sendPull) (pages []fanout.Batch, a
 	for feed, c := range ef.Cursors {
 		if list := inUse[chainOf(feed)]; len(list) > 0 { // in random order, so a long list is covered in a few pulls
 			m.InUse = append(m.InUse, contractsToWire(feed, list[:min(len(list), maxNamed)]))
+		}
+		if chain := chainOf(feed); chain != 0 && !l.needs(chain) {
+			m.Unneeded = append(m.Unneeded, feed)
 		}
 		m.Cursors = append(m.Cursors, cursorToWire(feed, c))
 	}

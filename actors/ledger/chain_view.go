@@ -12,6 +12,7 @@ import (
 type chainView struct {
 	head      model.BlockRef
 	confirmed time.Time
+	rested    time.Time // when a watcher last said that the chain rests
 }
 
 // views are read for every segment request: one atomic load, no mailbox. Only the ledger's actor

@@ -11,6 +11,9 @@
 // contracts that the edge's sessions depend on and that the watcher may not be watching yet. An
 // answer confirms the chain only if the watcher watches all of them.
 //
+// A pull also names the chains that the edge does not need, which may then rest. A resting watcher states the true age
+// of its head, so the lease runs out. It adds that it rests, which keeps the edge ready (rest.go).
+//
 // Publisher runs on watchers and origins. It pushes each journal to every edge in the view, and
 // answers pulls.
 //

@@ -48,6 +48,8 @@ type (
 		From model.NodeName
 		Turn uint64
 	}
+	// chainWanted reports that somebody needs a chain that rests.
+	chainWanted struct{}
 	// ticked reports that the time given by State.nextTick has come.
 	ticked struct{}
 )
@@ -57,6 +59,7 @@ func (contractsNeeded) event() {}
 func (pushed) event()          {}
 func (pulled) event()          {}
 func (pullFailed) event()      {}
+func (chainWanted) event()     {}
 func (ticked) event()          {}
 
 // effect is an order to the shell, which carries out effects in sequence.
@@ -83,6 +86,11 @@ type (
 	setHead struct{ Head model.BlockRef }
 	// confirmChain sets when the chain's head was last confirmed.
 	confirmChain struct {
+		Chain model.ChainID
+		At    time.Time
+	}
+	// noteResting sets when a watcher last said that the chain rests.
+	noteResting struct {
 		Chain model.ChainID
 		At    time.Time
 	}
@@ -115,6 +123,7 @@ func (reportGap) effect()       {}
 func (raiseHead) effect()       {}
 func (setHead) effect()         {}
 func (confirmChain) effect()    {}
+func (noteResting) effect()     {}
 func (reportStale) effect()     {}
 func (reportRecovered) effect() {}
 func (saveCursor) effect()      {}

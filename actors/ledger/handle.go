@@ -66,6 +66,9 @@ type Config struct {
 	// TransferAnnounced receives transfers that a watcher's provider announced, and that may
 	// never reach a journal. It must not block. If nil, they are ignored.
 	TransferAnnounced func(model.OwnershipChange)
+	// HasSessions reports whether any session depends on a chain, which then must not rest. It must not block. If nil,
+	// no chain rests.
+	HasSessions func(model.ChainID) bool
 }
 
 // Ledger follows the feeds on behalf of an edge. Safe for concurrent use.
@@ -78,6 +81,7 @@ type Ledger struct {
 	log      *zap.Logger
 	metrics  *Metrics
 	views    views
+	wants    wants
 
 	catalogAt atomic.Pointer[time.Time] // only the actor writes it
 }
@@ -93,7 +97,8 @@ func New(cfg Config, k kit.Kit, a *ask.Asker, store Store, s Sessions, log *zap.
 	if cfg.PullEvery < 0 || cfg.StaleAfter < cfg.PullEvery {
 		return nil, fault.New("actors/ledger.New", fault.Invalid, "pull every %s, stale after %s", cfg.PullEvery, cfg.StaleAfter)
 	}
-	return &Ledger{cfg: cfg, kit: k, asker: a, store: store, sessions: s, log: log.Named("ledger"), metrics: m}, nil
+	return &Ledger{cfg: cfg, kit: k, asker: a, store: store, sessions: s, log: log.Named("ledger"), metrics: m,
+		wants: wants{pull: make(chan struct{}, 1), at: map[model.ChainID]time.Time{}}}, nil
 }
 
 // Confirmed returns when the chain's head was last confirmed, by the monotonic clock; false if it never
@@ -117,12 +122,16 @@ func (l *Ledger) Run(ctx context.Context) error {
 	}
 	tasks.Start(func() { cursors.run(ctx) })
 	members := l.asker.Members()
+	changed := members.Changed()
+	l.kit.System.Root.Send(pid, viewChanged{})
 	for ctx.Err() == nil {
-		changed := members.Changed()
-		l.kit.System.Root.Send(pid, viewChanged{})
 		select {
 		case <-ctx.Done():
 		case <-changed:
+			changed = members.Changed()
+			l.kit.System.Root.Send(pid, viewChanged{})
+		case <-l.wants.pull:
+			l.kit.System.Root.Send(pid, chainWanted{})
 		}
 	}
 	cancel()

@@ -49,7 +49,7 @@ func NewMetrics(reg prometheus.Registerer) *Metrics {
 		}),
 		inSight: prometheus.NewGaugeVec(prometheus.GaugeOpts{
 			Name: "streamgate_ledger_chain_in_sight",
-			Help: "1 while the chain's head is confirmed, 0 when its sessions are about to be suspended.",
+			Help: "1 while the chain's head is confirmed or the chain rests, 0 when its sessions are about to be suspended.",
 		}, []string{"chain"}),
 	}
 	reg.MustRegister(m.changes, m.batches, m.pulls, m.gaps, m.refused, m.age, m.inSight)

@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"maps"
 	"math/rand/v2"
+	"slices"
 	"sync"
 	"time"
 
@@ -220,6 +221,7 @@ func (p *Publisher) acked(from model.NodeName, a fanout.Ack) {
 
 // answerPull returns the pages after a follower's cursors.
 func (p *Publisher) answerPull(ctx context.Context, from model.NodeName, m *v1.FeedPull) (*v1.FeedPullReply, error) {
+	p.wakeChains(m)
 	covered, err := p.watchContracts(ctx, from, m.GetContracts())
 	if err != nil {
 		return nil, err
@@ -258,6 +260,15 @@ func (p *Publisher) answerPull(ctx context.Context, from model.NodeName, m *v1.F
 		p.acked(from, fanout.Ack{Feed: wire.GetFeed(), Generation: cursor.Generation, Incarnation: cursor.Incarnation, Seq: cursor.Seq})
 	}
 	return out, nil
+}
+
+// wakeChains keeps the chains awake that a pull does not call unneeded.
+func (p *Publisher) wakeChains(m *v1.FeedPull) {
+	for _, c := range m.GetCursors() {
+		if s := p.sources[c.GetFeed()]; s != nil && s.feed.Wake != nil && !slices.Contains(m.GetUnneeded(), c.GetFeed()) {
+			s.feed.Wake()
+		}
+	}
 }
 
 // watchContracts adds the contracts that a follower's sessions depend on to the feeds, and returns

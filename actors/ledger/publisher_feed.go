@@ -73,6 +73,8 @@ type Feed struct {
 	Watch func(ctx context.Context, contracts []model.Address) error
 	// InUse gets the contracts that the sessions of an edge depend on, with each pull. It must not block, and may be nil.
 	InUse func(contracts []model.Address)
+	// Wake is called with each pull of an edge that does not let the chain rest. It must not block, and may be nil.
+	Wake func()
 	// Affected returns the edges with sessions that these changes may end. They get the changes
 	// first. It must not block. RefuseInAdvance returns the refusals that these edges would otherwise
 	// wait for; the changes do not wait for it. Set both or neither.

@@ -55,6 +55,7 @@ func (s *State) pulled(now time.Time, e pulled) []effect {
 		}
 		if res.Current && page.View != nil {
 			out = append(out, s.noteAnswer(chainOf(page.Feed), e.From, page.View.Head)...)
+			out = append(out, s.noteRest(chainOf(page.Feed), page.View, e.Asked)...)
 			out = append(out, s.confirmIfCovered(now, e.From, n, page, n.named[page.Feed], e.Asked)...)
 		}
 	}

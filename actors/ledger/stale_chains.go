@@ -20,12 +20,21 @@ func (s *State) confirm(id model.ChainID, v *model.ChainView, asked time.Time) [
 	return []effect{confirmChain{id, at}}
 }
 
+// lastInOrder returns when the chain was last confirmed or said to rest. It is for operators: sessions go by
+// confirmations alone.
+func (c *chain) lastInOrder() time.Time {
+	if c.rested.After(c.confirmed) {
+		return c.rested
+	}
+	return c.confirmed
+}
+
 // checkStale reports chains that became stale, or recovered.
 func (s *State) checkStale(now time.Time) []effect {
 	var out []effect
 	for _, id := range slices.Sorted(maps.Keys(s.chains)) {
 		c := s.chains[id]
-		stale := c.confirmed.IsZero() || now.Sub(c.confirmed) > s.staleAfter
+		stale := c.confirmed.IsZero() || now.Sub(c.lastInOrder()) > s.staleAfter
 		if stale == c.stale {
 			continue
 		}

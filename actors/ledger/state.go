@@ -48,6 +48,7 @@ type chain struct {
 	answeredBy model.NodeName
 	head       model.BlockRef
 	confirmed  time.Time // zero for never
+	rested     time.Time // when a watcher last said that the chain rests
 	stale      bool
 }
 
@@ -71,6 +72,8 @@ func (s *State) Apply(now time.Time, e event) []effect {
 		out = s.pushed(now, e)
 	case pulled:
 		out = s.pulled(now, e)
+	case chainWanted:
+		s.pullWatchers(now)
 	case pullFailed:
 		if n := s.nodes[e.From]; n != nil && n.turn == e.Turn {
 			n.asking = false
@@ -89,7 +92,7 @@ func (s *State) nextTick(now time.Time) time.Time {
 		}
 	}
 	for _, c := range s.chains {
-		if end := c.confirmed.Add(s.staleAfter + time.Millisecond); !c.stale && end.Before(next) {
+		if end := c.lastInOrder().Add(s.staleAfter + time.Millisecond); !c.stale && end.Before(next) {
 			next = end
 		}
 	}

@@ -19,6 +19,9 @@ import (
 // video may be opening.
 const maxAnnounced = 4096
 
+// wakeForGate is how long a new gate waits for a chain that rests. It is well within the time limit after a change.
+const wakeForGate = time.Second
+
 // maxParsed bounds the parsed gates, which all sessions of a video share.
 const maxParsed = 1024
 
@@ -118,6 +121,9 @@ func (s *Service) keepLoadingGate(video model.VideoID) {
 		asked := s.gates.request(video)
 		ctx, cancel := context.WithTimeout(s.tasks.Context(), s.cfg.Attempt)
 		loaded, err := s.gateOf(ctx, video)
+		if err == nil {
+			s.awaitChains(ctx, loaded.Gate, 0, wakeForGate)
+		}
 		cancel()
 		es := s.index.ofVideo(video)
 		switch {

@@ -1,6 +1,7 @@
 package session
 
 import (
+	"context"
 	"encoding/json"
 	"sync/atomic"
 	"time"
@@ -49,6 +50,8 @@ type Config struct {
 	OriginSilence    func() time.Duration
 	// OriginGrace is how long videos play while no origin answers.
 	OriginGrace time.Duration
+	// AwaitAwake wakes chains, and waits until those that rest were confirmed within maxAge, or ctx ends. It may be nil.
+	AwaitAwake func(ctx context.Context, chains []model.ChainID, maxAge time.Duration)
 
 	TTL          time.Duration // of a session, from its opening or latest renewal; 1 h
 	Linger       time.Duration // how long the reason is kept why a session ended; 10 min, or TTL if that is less

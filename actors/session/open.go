@@ -70,6 +70,10 @@ func (s *Service) awaitAdmission(ctx context.Context, e *entry, outcome <-chan e
 		s.send(e, closed{})
 		return err
 	}
+	if !e.wallet.IsZero() && e.preview == nil { // no watcher decides about the others
+		s.awaitChains(ctx, loaded.Gate, e.voucherChain(), s.cfg.Attempt)
+	}
+
 	if newest := s.gates.announced(e.video); newest > loaded.Version {
 		// The gate may have changed after it was read, and the change may have been announced
 		// before this session was in the index. The outdated gate must not admit it.

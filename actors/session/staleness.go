@@ -1,6 +1,7 @@
 package session
 
 import (
+	"context"
 	"slices"
 	"time"
 
@@ -15,6 +16,32 @@ func (s *Service) ChainWentStale(chain model.ChainID) { s.updateStale(chain) }
 
 // ChainRecovered is the counterpart of ChainWentStale.
 func (s *Service) ChainRecovered(chain model.ChainID) { s.updateStale(chain) }
+
+// HasSessions reports whether any session depends on a chain, including sessions that are being opened.
+func (s *Service) HasSessions(chain model.ChainID) bool {
+	s.index.mu.RLock()
+	defer s.index.mu.RUnlock()
+
+	for class := range s.index.classes {
+		if class.chain == chain {
+			return true
+		}
+	}
+	return false
+}
+
+// awaitChains wakes the chains of a gate and of a login, 0 for none. A session that got the gate before they have caught
+// up would count them as stale.
+func (s *Service) awaitChains(ctx context.Context, g *model.Gate, login model.ChainID, limit time.Duration) {
+	chains := chainsOf(*g, login)
+	if s.cfg.AwaitAwake == nil || len(chains) == 0 {
+		return
+	}
+
+	ctx, cancel := context.WithTimeout(ctx, limit)
+	defer cancel()
+	s.cfg.AwaitAwake(ctx, chains, min(g.MaxStaleness, minAnswerAge)/2) // the other half is for the decision
+}
 
 // updateStale suspends and resumes sessions by the age of the chain's head; 0 means all chains.
 func (s *Service) updateStale(chain model.ChainID) {

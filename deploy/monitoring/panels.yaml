@@ -553,10 +553,14 @@
           queries:
             - {expr: "min by (chain, instance) (streamgate_ledger_chain_in_sight)", legend: "{{instance}}: chain {{chain}}"}
         - title: How old is the watchers' view?
-          about: Since a provider last confirmed the head.
+          about: Since a provider last confirmed the head. Up to about a minute while the chain rests.
           unit: s
           queries:
             - {expr: "max by (chain, instance) (streamgate_chain_age_seconds < 1e9)", legend: "{{instance}}: chain {{chain}}"}
+        - title: Does the chain rest?
+          about: 1 while nobody needs it, and it is followed slowly.
+          queries:
+            - {expr: "max by (chain, instance) (streamgate_chain_resting)", legend: "{{instance}}: chain {{chain}}"}
         - title: Do watchers see the same block?
           about: Blocks that a watcher is behind the best one.
           queries:

@@ -1,13 +1,17 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
 	"io"
+	"maps"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/paystatus"
 )
 
 // recentError is how long an error keeps a provider from being called ok.
@@ -21,23 +25,62 @@ func printChainStatus(w io.Writer, rows []chainRow) {
 			fmt.Fprintf(tw, "%s (%d): no watcher answers\n", r.Name, r.ID)
 		}
 		for _, s := range r.Watchers {
-			fmt.Fprintf(tw, "%s (%d) on %s: head %d, %s, finalized up to block %d, block time %v, quorum %d\n", r.Name, r.ID, s.Node, s.Head.Number, seenAgo(s.Age), s.Finalized,
+			fmt.Fprintf(tw, "%s (%d) on %s: head %d, %s, finalized up to block %d, block time %v, quorum %d\n", r.Name, r.ID, s.Node, s.Head.Number, seenAgo(s.ChainStatus), s.Finalized,
 				s.BlockTime.Round(10*time.Millisecond), max(s.Quorum, 1))
 			fmt.Fprintln(tw, "  PROVIDER\tSTATE\tHEAD\tBEHIND\tTODAY\tFAILURES\tREADS\tLOGS\tLAST ERROR")
 			for _, p := range s.Providers {
 				printProvider(tw, p)
 			}
 		}
+		printProjection(tw, r)
 	}
 	tw.Flush()
 }
 
 // seenAgo writes when a chain's head was last confirmed. A negative age means never.
-func seenAgo(age time.Duration) string {
-	if age < 0 {
+func seenAgo(s model.ChainStatus) string {
+	if s.Age < 0 {
 		return "never seen"
 	}
-	return "seen " + age.Round(10*time.Millisecond).String() + " ago"
+
+	seen := "seen " + s.Age.Round(10*time.Millisecond).String() + " ago"
+	if s.Resting {
+		return seen + " (resting)"
+	}
+	return seen
+}
+
+// printProjection prints the calls that each of a chain's providers gets in a month, from all watchers together.
+func printProjection(w io.Writer, r chainRow) {
+	calls := map[string]uint64{}
+	var shortest time.Duration
+	for _, s := range r.Watchers {
+		for _, p := range s.Providers {
+			if p.PerMonth > 0 {
+				calls[p.Host] += p.PerMonth
+				shortest = min(cmp.Or(shortest, p.MeasuredOver), p.MeasuredOver)
+			}
+		}
+	}
+
+	var each []string
+	for _, host := range slices.Sorted(maps.Keys(calls)) {
+		each = append(each, fmt.Sprintf("%s to %s", roughCount(calls[host]), host))
+	}
+	if len(each) > 0 {
+		fmt.Fprintf(w, "Calls a month, at the rate of the last %s: about %s\n", paystatus.Rough(shortest), strings.Join(each, ", "))
+	}
+}
+
+// roughCount writes an estimate: 720, 210,000 or 4.9 million.
+func roughCount(n uint64) string {
+	switch thousands := (n + 500) / 1000; {
+	case n < 1000:
+		return fmt.Sprint(n)
+	case thousands < 1000:
+		return fmt.Sprintf("%d,000", thousands)
+	}
+	return fmt.Sprintf("%.1f million", float64(n)/1e6)
 }
 
 func printProvider(w io.Writer, p model.ProviderStatus) {

@@ -107,7 +107,7 @@ func printMember(w io.Writer, n listedNode) {
 			continue
 		}
 		listed[c.Chain] = true
-		chains = append(chains, fmt.Sprintf("%d at %d, %s", c.Chain, c.Head.Number, seenAgo(c.Age)))
+		chains = append(chains, fmt.Sprintf("%d at %d, %s", c.Chain, c.Head.Number, seenAgo(c)))
 	}
 	load := "-"
 	if n.Has(model.EdgeRole) {

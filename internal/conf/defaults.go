@@ -50,3 +50,10 @@ func defaultFor(memory uint64) Config {
 		Backup:  Backup{Every: 24 * time.Hour, Keep: 30 * 24 * time.Hour},
 	}
 }
+
+const (
+	// UsualChainRest is the longest node.chain_rest, and that of a new site. Lists of holders may be so late.
+	UsualChainRest = time.Minute
+	// minChainRest is above the second between an edge's pulls, which keep a chain awake.
+	minChainRest = 2 * time.Second
+)

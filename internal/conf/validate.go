@@ -44,6 +44,9 @@ func (c *Config) Validate() error {
 	v.require(c.Node.DataDir != "", "node.data_dir", "missing, want the path of a folder")
 	v.require(c.Node.MinFreeBytes >= minReserve, "node.min_free_bytes", "%d: want at least %d MiB", c.Node.MinFreeBytes, minReserve>>20)
 	v.require(c.Node.IndexBytes >= minIndex, "node.index_bytes", "%d: want at least %d MiB", c.Node.IndexBytes, minIndex>>20)
+	rest := c.Node.ChainRest
+	v.require(rest == 0 || (rest >= minChainRest && rest <= UsualChainRest), "node.chain_rest",
+		"%v: want 2s to 1m, or 0s to follow every block", rest)
 	if model.OnlyTranscodes(c.Roles) {
 		v.outside(c.Cluster)
 	} else {

@@ -41,7 +41,7 @@ func (f facts) watchersOf(id model.ChainID) (out []watcher) {
 		i := slices.IndexFunc(n.Status.Chains, func(s model.ChainStatus) bool { return s.Chain == id && len(s.Providers) > 0 })
 		if i >= 0 {
 			s := n.Status.Chains[i]
-			out = append(out, watcher{ChainStatus: s, isStale: s.Age < 0 || (missesOne && s.Age > freshFor),
+			out = append(out, watcher{ChainStatus: s, isStale: s.Age < 0 || (missesOne && !s.Resting && s.Age > freshFor),
 				cannotRead: slices.ContainsFunc(n.Status.Warnings, isAboutReads)})
 		}
 	}

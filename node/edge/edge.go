@@ -129,7 +129,7 @@ func build(b *node.Base, headless func(server.Parts)) (node.Parts, error) {
 		Pairings: r.pairings(), Rights: rights{b.Watchers, r.videos, r.directory}, Country: b.Places.Country,
 		LongestLogin: func() time.Duration { return min(b.Conf.Edge.LoginMaxTTL, closings.LoginTTL()-b.Conf.Edge.SessionTTL) },
 		Refusals:     b.Watchers, Claims: r.upstream, Waiting: r.waiting, Audience: r.audience, Previews: r.previews(), Links: r.upstream,
-	}, sessions.Count)
+	}, sessions.Count, chainViews.Wake)
 	return r.parts, err
 }
 

@@ -56,6 +56,18 @@ func (s signIn) Verify(message, signature, claim, site string) (signin.Proof, er
 	return signin.Proof(p), err
 }
 
+// wakingSignIn wakes all chains when a viewer begins to sign in, so that they have caught up when the wallet has signed.
+type wakingSignIn struct {
+	server.Messages
+	wakeChains func()
+}
+
+// Issue implements signin.Messages.
+func (s wakingSignIn) Issue(domain string, address model.Address, chain model.ChainID, contractAccount bool) (signin.Challenge, error) {
+	s.wakeChains()
+	return s.Messages.Issue(domain, address, chain, contractAccount)
+}
+
 // vouchers implements edge/access/signin.Vouchers: watchers check a voucher, and the store keeps it.
 type vouchers struct {
 	*decide.Client

@@ -58,12 +58,17 @@ func (r *role) stranded(clock *clockWatch) func() string {
 }
 
 // serveViewers builds the public server from the given parts and from what only it needs.
-func (r *role) serveViewers(parts server.Parts, sessions func() int) error {
+func (r *role) serveViewers(parts server.Parts, sessions func() int, wake func(model.ChainID)) error {
 	c := r.Conf.Edge
 	if err := addSignIn(&parts, r.Secrets.Keys, r.logins, c.LoginTTL, c.Domains, r.MoreDomains()); err != nil {
 		return err
 	}
-	parts.Login = screenMessages{parts.Login, r.contact, r.ownMessages}
+	wakeChains := func() {
+		for _, chain := range r.Chains {
+			wake(chain.ID)
+		}
+	}
+	parts.Login = screenMessages{wakingSignIn{parts.Login, wakeChains}, r.contact, r.ownMessages}
 
 	parts.Gate, parts.Words = r.ParseGate, gate.Describe
 	readiness := viewerReadiness{r.Health.Reasons, r.Conf.Has(model.OriginRole)}

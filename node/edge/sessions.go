@@ -47,6 +47,9 @@ func (r *role) buildSessions() (*session.Service, *ledger.Ledger, *closing.Regis
 	cfg := session.Config{Node: r.Conf.Node.Name, TTL: r.Conf.Edge.SessionTTL, MaxPerWallet: r.Conf.Edge.MaxPerWallet, Gate: r.ParseGate,
 		CatalogConfirmed: func() time.Time { return chainViews.CatalogConfirmed() },
 		OriginSilence:    func() time.Duration { return origins.Status(time.Now(), 0).Silent }, OriginGrace: r.Conf.Edge.OriginGrace}
+	cfg.AwaitAwake = func(ctx context.Context, chains []model.ChainID, maxAge time.Duration) {
+		chainViews.AwaitAwake(ctx, chains, maxAge)
+	}
 	sessions, err := session.New(cfg, r.Kit.System,
 		session.Ports{Decider: r.Watchers, Videos: publicVideos{r.videos, r.directory}, Views: chainViews,
 			Signer: signer, Audit: decisions, Tickets: login.NewTickets(sealer, r.logins),
@@ -57,7 +60,8 @@ func (r *role) buildSessions() (*session.Service, *ledger.Ledger, *closing.Regis
 
 	listener := changeListener{sessions, sessions, r.videos, r.waiting, pageCaches{r.home, r.library, r.directory, r.promoted, r.front}}
 	changes, err := ledger.New(ledger.Config{TakeRefusals: r.Watchers.TakeRefusals, TransferAnnounced: sessions.TransferAnnounced,
-		Origins: origins}, r.Kit, r.Asker, cursorStore{r.DB.Bucket("cursor")}, listener, r.Log, ledger.NewMetrics(r.Metrics))
+		Origins: origins, HasSessions: sessions.HasSessions},
+		r.Kit, r.Asker, cursorStore{r.DB.Bucket("cursor")}, listener, r.Log, ledger.NewMetrics(r.Metrics))
 	if err != nil {
 		return nil, nil, nil, err
 	}
@@ -73,8 +77,11 @@ func (r *role) buildSessions() (*session.Service, *ledger.Ledger, *closing.Regis
 	r.parts.AddService("session lists", decide.NewListService(r.Kit, lister{sessions}).Run)
 	for _, c := range r.Chains {
 		r.parts.Chains = append(r.parts.Chains, node.ChainView{Chain: c, Status: func() model.ChainStatus {
+			resting := changes.Resting(c.ID) // first: the confirmation that ends a rest may arrive in between
 			at, confirmed := changes.Confirmed(c.ID)
-			return node.Seen(c.ID, changes.Head(c.ID), time.Since(at), confirmed)
+			status := node.Seen(c.ID, changes.Head(c.ID), time.Since(at), confirmed)
+			status.Resting = resting
+			return status
 		}})
 	}
 	return sessions, changes, closings, nil

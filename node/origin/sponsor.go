@@ -47,7 +47,9 @@ func (r *role) buildPayers() error {
 			failover.Close()
 			return nil
 		})
-		p := payer.New(sender.Config{Chain: chain, Providers: failover, Signer: key, Log: r.Log})
+		waker := r.indexes.Waker(chain.ID)
+		r.parts.AddService("waking "+chain.String()+" for payments", waker.Run)
+		p := payer.New(sender.Config{Chain: chain, Providers: failover, Signer: key, Paying: waker.Wake, Log: r.Log})
 		r.payers = append(r.payers, p)
 		senders[chain.ID] = p
 	}

@@ -40,7 +40,9 @@ func Build(_ context.Context, b *node.Base) (node.Parts, error) {
 	indexes.DecideWith(reader.DecideMany)
 	queries := holders.NewService(b.Kit, indexes, b.Log)
 	queries.Named.Origins, queries.Named.Set = b.Members, map[model.ChainID]func(map[model.Address]bool){}
+	queries.Wake = map[model.ChainID]func(){}
 	for _, w := range watchers {
+		queries.Wake[w.Chain().ID] = w.Wake
 		queries.Named.Set[w.Chain().ID] = func(contracts map[model.Address]bool) {
 			w.SetNamed(contracts)
 			indexes.SetNamed(w.Chain().ID, contracts)
@@ -87,11 +89,13 @@ func follow(b *node.Base, parts *node.Parts) ([]*watch.Watcher, error) {
 			return nil, err
 		}
 		out = append(out, w)
+		pool.Serve(w)
 		parts.AddService("watcher of "+c.String(), w.Run)
 		parts.Feeds = append(parts.Feeds, ledger.Feed{Name: ledger.ChainFeed(c.ID), Journal: journal{w.Journal()}, View: w.View, Moved: w.HeadChanged,
 			Watch: func(ctx context.Context, contracts []model.Address) error { return w.Watch(ctx, contracts...) },
-			InUse: w.InUse, Announced: w.Announced()})
-		price, err := gas.New(gas.Config{Chain: c, Dial: func(ctx context.Context, _ chains.Provider) (gas.Source, error) { return pool.Dial(ctx) }}, b.Log, prices)
+			InUse: w.InUse, Wake: w.Wake, Announced: w.Announced()})
+		price, err := gas.New(gas.Config{Chain: c, Resting: w.Resting,
+			Dial: func(ctx context.Context, _ chains.Provider) (gas.Source, error) { return pool.Dial(ctx) }}, b.Log, prices)
 		if err != nil {
 			return nil, err
 		}
@@ -108,6 +112,7 @@ func status(w *watch.Watcher, g *gas.Monitor, p *provider.Pool) model.ChainStatu
 	s := node.Seen(w.Chain().ID, model.BlockRef{}, 0, false)
 	if v := w.View(); v != nil {
 		s = node.Seen(w.Chain().ID, v.Head, v.Age, true)
+		s.Resting = v.RestsOnSchedule()
 	}
 	s.Gas, s.Providers, s.Finalized, s.Quorum = g.Status(), p.Status(), p.Finalized(), w.Chain().Quorum
 	s.BlockTime, _ = w.Pace()

@@ -46,6 +46,7 @@ func (r ChainReport) Chain(id model.ChainID, name string) Chain {
 func (row *Chain) add(node model.NodeName, s model.ChainStatus) {
 	if age := s.Age.Milliseconds(); s.Age >= 0 && (row.AgeMS < 0 || age < row.AgeMS) {
 		row.Head, row.Hash, row.AgeMS = s.Head.Number, s.Head.Hash, age
+		row.Resting = s.Resting
 	}
 	if row.Gas == nil || s.Gas != nil && s.Gas.Age < row.Gas.Age {
 		row.Gas = s.Gas
@@ -93,6 +94,8 @@ type Chain struct {
 	Gas *model.GasStatus `json:"gas"`
 	// Watchers is the state of each watcher that answered.
 	Watchers []ChainWatcher `json:"watchers"`
+	// Resting is that of the watcher that reports the head.
+	Resting bool `json:"resting,omitempty"`
 }
 
 // ChainWatcher is a node's view of a chain that it watches.

@@ -160,7 +160,7 @@ func AddressOf(b []byte) (a model.Address, err error) {
 
 // ChainView encodes a chain view.
 func ChainView(v model.ChainView) *v1.ChainView {
-	return &v1.ChainView{Head: BlockRef(v.Head), AgeNanos: int64(v.Age)}
+	return &v1.ChainView{Head: BlockRef(v.Head), AgeNanos: int64(v.Age), Resting: v.RestsOnSchedule()}
 }
 
 // ChainViewOf decodes a chain view. A negative age is Invalid, because it would make the view look
@@ -173,7 +173,7 @@ func ChainViewOf(m *v1.ChainView) (model.ChainView, error) {
 	if m.GetAgeNanos() < 0 || head.Chain == 0 {
 		return model.ChainView{}, fault.At("proto/codec.ChainViewOf", fault.Invalid, "view", "invalid view: age %d ns, chain %d", m.GetAgeNanos(), head.Chain)
 	}
-	return model.ChainView{Head: head, Age: time.Duration(m.GetAgeNanos())}, nil
+	return model.ChainView{Head: head, Age: time.Duration(m.GetAgeNanos()), Resting: m.GetResting()}, nil
 }
 
 // Verdict encodes a verdict.

@@ -32,7 +32,8 @@ func toWire(s model.NodeStatus) *v1.StatusReply {
 	}
 	for _, c := range s.Chains {
 		m.Chains = append(m.Chains, &v1.ChainStatus{Chain: uint64(c.Chain), Head: codec.BlockRef(c.Head), AgeNanos: int64(c.Age), Gas: gasToWire(c.Gas),
-			Finalized: c.Finalized, BlockTimeNanos: int64(c.BlockTime), Quorum: uint32(c.Quorum), Providers: providersToWire(c.Providers)})
+			Finalized: c.Finalized, BlockTimeNanos: int64(c.BlockTime), Quorum: uint32(c.Quorum), Providers: providersToWire(c.Providers),
+			Resting: c.Resting})
 	}
 	return m
 }
@@ -59,7 +60,8 @@ func fromWire(m *v1.StatusReply) (model.NodeStatus, error) {
 			return model.NodeStatus{}, fault.Wrap(op, err)
 		}
 		s.Chains = append(s.Chains, model.ChainStatus{Chain: model.ChainID(c.GetChain()), Head: head, Age: time.Duration(c.GetAgeNanos()), Gas: gasFromWire(c.GetGas()),
-			Finalized: c.GetFinalized(), BlockTime: time.Duration(c.GetBlockTimeNanos()), Quorum: int(c.GetQuorum()), Providers: providersFromWire(c.GetProviders())})
+			Finalized: c.GetFinalized(), BlockTime: time.Duration(c.GetBlockTimeNanos()), Quorum: int(c.GetQuorum()), Providers: providersFromWire(c.GetProviders()),
+			Resting: c.GetResting()})
 	}
 	return s, nil
 }

@@ -17,7 +17,8 @@ func TestStatusOfChainsSurvivesARoundTrip(t *testing.T) {
 		{Chain: 10, Head: model.BlockRef{Chain: 10, Number: 5, Hash: model.Hash{9}, Time: time.Unix(77, 0).UTC()}, Age: time.Second,
 			Gas:       &model.GasStatus{Block: 5, Age: time.Minute, Base: 1, LowTip: 2, Tip: 3, HighTip: 4, Price: math.MaxUint64, L1Data: &l1, DayMedian: 8, Hours: []uint64{1, 2}, Limit: 3, Above: true},
 			Finalized: 4, BlockTime: time.Second, Quorum: 2, Providers: []model.ProviderStatus{{Host: "a", Used: true, State: "open", Head: 9, HeadAge: 1, Behind: 2, Failures: 3,
-				LastError: "gone", ErrorAge: 4, Today: 5, PerDay: 6, PerSecond: 7.5, LogRange: 8, Reads: "multicall", Lacks: []string{"x"}}, {Host: "b", State: "closed"}}},
+				LastError: "gone", ErrorAge: 4, Today: 5, PerDay: 6, PerSecond: 7.5, LogRange: 8, Reads: "multicall", Lacks: []string{"x"}},
+				{Host: "b", State: "closed", PerMonth: 9, MeasuredOver: 10}}, Resting: true},
 	}
 	got, err := fromWire(toWire(model.NodeStatus{Chains: want}))
 	if err != nil || !cmp.Equal(got.Chains, want) {

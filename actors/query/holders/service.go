@@ -44,6 +44,8 @@ type Index interface {
 // Service answers origins on a watcher.
 type Service struct {
 	Named Named // set its fields before Run
+	// Wake has a function for each chain, which keeps it from resting. Set it before Run.
+	Wake map[model.ChainID]func()
 
 	kit   kit.Kit
 	index Index
@@ -80,6 +82,11 @@ func (s *Service) answer(ctx context.Context, r *ask.Request) {
 			s.Named.note(r.From.Name, model.ChainID(m.GetChain()), contracts)
 			r.Answer(&v1.NamedContractsReply{})
 		}
+	case *v1.WakeChainRequest:
+		if wake := s.Wake[model.ChainID(m.GetChain())]; wake != nil {
+			wake()
+		}
+		r.Answer(&v1.WakeChainReply{})
 	case *v1.EstimateRequest:
 		err = s.estimate(ctx, r, m)
 	case *v1.CountRequest:

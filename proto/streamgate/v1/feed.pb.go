@@ -476,7 +476,10 @@ type FeedPull struct {
 	// Contracts that this publisher is not known to watch.
 	Contracts []*FeedContracts `protobuf:"bytes,2,rep,name=contracts,proto3" json:"contracts,omitempty"`
 	// Contracts that sessions depend on now. It only tells a watcher which logs are worth a subscription.
-	InUse         []*FeedContracts `protobuf:"bytes,3,rep,name=in_use,json=inUse,proto3" json:"in_use,omitempty"`
+	InUse []*FeedContracts `protobuf:"bytes,3,rep,name=in_use,json=inUse,proto3" json:"in_use,omitempty"`
+	// Feeds of chains that may rest as far as this edge is concerned. Any other cursor keeps its chain awake, as all those
+	// of release 0.5 do.
+	Unneeded      []string `protobuf:"bytes,4,rep,name=unneeded,proto3" json:"unneeded,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -528,6 +531,13 @@ func (x *FeedPull) GetContracts() []*FeedContracts {
 func (x *FeedPull) GetInUse() []*FeedContracts {
 	if x != nil {
 		return x.InUse
+	}
+	return nil
+}
+
+func (x *FeedPull) GetUnneeded() []string {
+	if x != nil {
+		return x.Unneeded
 	}
 	return nil
 }
@@ -734,11 +744,12 @@ const file_streamgate_v1_feed_proto_rawDesc = "" +
 	"\x05check\x18\x05 \x01(\x06R\x05check\"A\n" +
 	"\rFeedContracts\x12\x12\n" +
 	"\x04feed\x18\x01 \x01(\tR\x04feed\x12\x1c\n" +
-	"\tcontracts\x18\x02 \x03(\fR\tcontracts\"\xb0\x01\n" +
+	"\tcontracts\x18\x02 \x03(\fR\tcontracts\"\xcc\x01\n" +
 	"\bFeedPull\x123\n" +
 	"\acursors\x18\x01 \x03(\v2\x19.streamgate.v1.FeedCursorR\acursors\x12:\n" +
 	"\tcontracts\x18\x02 \x03(\v2\x1c.streamgate.v1.FeedContractsR\tcontracts\x123\n" +
-	"\x06in_use\x18\x03 \x03(\v2\x1c.streamgate.v1.FeedContractsR\x05inUse\"x\n" +
+	"\x06in_use\x18\x03 \x03(\v2\x1c.streamgate.v1.FeedContractsR\x05inUse\x12\x1a\n" +
+	"\bunneeded\x18\x04 \x03(\tR\bunneeded\"x\n" +
 	"\rFeedPullReply\x12.\n" +
 	"\x05pages\x18\x01 \x03(\v2\x18.streamgate.v1.FeedBatchR\x05pages\x127\n" +
 	"\aorigins\x18\x02 \x03(\v2\x1d.streamgate.v1.OriginSightingR\aorigins\"\xa2\x02\n" +

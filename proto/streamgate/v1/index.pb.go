@@ -799,6 +799,88 @@ func (*NamedContractsReply) Descriptor() ([]byte, []int) {
 	return file_streamgate_v1_index_proto_rawDescGZIP(), []int{10}
 }
 
+// WakeChainRequest says that a transaction of an origin is pending, so the chain should not rest.
+type WakeChainRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Chain         uint64                 `protobuf:"varint,1,opt,name=chain,proto3" json:"chain,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *WakeChainRequest) Reset() {
+	*x = WakeChainRequest{}
+	mi := &file_streamgate_v1_index_proto_msgTypes[11]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *WakeChainRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*WakeChainRequest) ProtoMessage() {}
+
+func (x *WakeChainRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_v1_index_proto_msgTypes[11]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use WakeChainRequest.ProtoReflect.Descriptor instead.
+func (*WakeChainRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_v1_index_proto_rawDescGZIP(), []int{11}
+}
+
+func (x *WakeChainRequest) GetChain() uint64 {
+	if x != nil {
+		return x.Chain
+	}
+	return 0
+}
+
+// WakeChainReply acknowledges the request.
+type WakeChainReply struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *WakeChainReply) Reset() {
+	*x = WakeChainReply{}
+	mi := &file_streamgate_v1_index_proto_msgTypes[12]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *WakeChainReply) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*WakeChainReply) ProtoMessage() {}
+
+func (x *WakeChainReply) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_v1_index_proto_msgTypes[12]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use WakeChainReply.ProtoReflect.Descriptor instead.
+func (*WakeChainReply) Descriptor() ([]byte, []int) {
+	return file_streamgate_v1_index_proto_rawDescGZIP(), []int{12}
+}
+
 var File_streamgate_v1_index_proto protoreflect.FileDescriptor
 
 const file_streamgate_v1_index_proto_rawDesc = "" +
@@ -864,7 +946,10 @@ const file_streamgate_v1_index_proto_rawDesc = "" +
 	"\x15NamedContractsRequest\x12\x14\n" +
 	"\x05chain\x18\x01 \x01(\x04R\x05chain\x12\x1c\n" +
 	"\tcontracts\x18\x02 \x03(\fR\tcontracts\"\x15\n" +
-	"\x13NamedContractsReplyBCZAgithub.com/streamgate/streamgate/proto/streamgate/v1;streamgatev1b\x06proto3"
+	"\x13NamedContractsReply\"(\n" +
+	"\x10WakeChainRequest\x12\x14\n" +
+	"\x05chain\x18\x01 \x01(\x04R\x05chain\"\x10\n" +
+	"\x0eWakeChainReplyBCZAgithub.com/streamgate/streamgate/proto/streamgate/v1;streamgatev1b\x06proto3"
 
 var (
 	file_streamgate_v1_index_proto_rawDescOnce sync.Once
@@ -878,7 +963,7 @@ func file_streamgate_v1_index_proto_rawDescGZIP() []byte {
 	return file_streamgate_v1_index_proto_rawDescData
 }
 
-var file_streamgate_v1_index_proto_msgTypes = make([]protoimpl.MessageInfo, 11)
+var file_streamgate_v1_index_proto_msgTypes = make([]protoimpl.MessageInfo, 13)
 var file_streamgate_v1_index_proto_goTypes = []any{
 	(*IndexTrackRequest)(nil),     // 0: streamgate.v1.IndexTrackRequest
 	(*IndexTrackReply)(nil),       // 1: streamgate.v1.IndexTrackReply
@@ -891,16 +976,18 @@ var file_streamgate_v1_index_proto_goTypes = []any{
 	(*EstimateReply)(nil),         // 8: streamgate.v1.EstimateReply
 	(*NamedContractsRequest)(nil), // 9: streamgate.v1.NamedContractsRequest
 	(*NamedContractsReply)(nil),   // 10: streamgate.v1.NamedContractsReply
-	(*BlockRef)(nil),              // 11: streamgate.v1.BlockRef
+	(*WakeChainRequest)(nil),      // 11: streamgate.v1.WakeChainRequest
+	(*WakeChainReply)(nil),        // 12: streamgate.v1.WakeChainReply
+	(*BlockRef)(nil),              // 13: streamgate.v1.BlockRef
 }
 var file_streamgate_v1_index_proto_depIdxs = []int32{
 	2,  // 0: streamgate.v1.IndexTrackReply.states:type_name -> streamgate.v1.IndexState
 	2,  // 1: streamgate.v1.IndexReply.state:type_name -> streamgate.v1.IndexState
-	11, // 2: streamgate.v1.IndexReply.at:type_name -> streamgate.v1.BlockRef
+	13, // 2: streamgate.v1.IndexReply.at:type_name -> streamgate.v1.BlockRef
 	5,  // 3: streamgate.v1.IndexReply.holdings:type_name -> streamgate.v1.IndexHolding
 	6,  // 4: streamgate.v1.IndexReply.movements:type_name -> streamgate.v1.IndexMovement
-	11, // 5: streamgate.v1.EstimateRequest.blocks:type_name -> streamgate.v1.BlockRef
-	11, // 6: streamgate.v1.EstimateReply.blocks:type_name -> streamgate.v1.BlockRef
+	13, // 5: streamgate.v1.EstimateRequest.blocks:type_name -> streamgate.v1.BlockRef
+	13, // 6: streamgate.v1.EstimateReply.blocks:type_name -> streamgate.v1.BlockRef
 	7,  // [7:7] is the sub-list for method output_type
 	7,  // [7:7] is the sub-list for method input_type
 	7,  // [7:7] is the sub-list for extension type_name
@@ -921,7 +1008,7 @@ func file_streamgate_v1_index_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_v1_index_proto_rawDesc), len(file_streamgate_v1_index_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   11,
+			NumMessages:   13,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -395,7 +395,9 @@ type ChainView struct {
 	Head  *BlockRef              `protobuf:"bytes,1,opt,name=head,proto3" json:"head,omitempty"`
 	// Nanoseconds between the last confirmation of the head and the making of this message, on the
 	// watcher's monotonic clock.
-	AgeNanos      int64 `protobuf:"varint,2,opt,name=age_nanos,json=ageNanos,proto3" json:"age_nanos,omitempty"`
+	AgeNanos int64 `protobuf:"varint,2,opt,name=age_nanos,json=ageNanos,proto3" json:"age_nanos,omitempty"`
+	// The head is old only because nobody needs the chain. This confirms nothing.
+	Resting       bool `protobuf:"varint,3,opt,name=resting,proto3" json:"resting,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -444,6 +446,13 @@ func (x *ChainView) GetAgeNanos() int64 {
 	return 0
 }
 
+func (x *ChainView) GetResting() bool {
+	if x != nil {
+		return x.Resting
+	}
+	return false
+}
+
 var File_streamgate_v1_revocation_proto protoreflect.FileDescriptor
 
 const file_streamgate_v1_revocation_proto_rawDesc = "" +
@@ -472,10 +481,11 @@ const file_streamgate_v1_revocation_proto_rawDesc = "" +
 	"\x06Change\x12>\n" +
 	"\townership\x18\x01 \x01(\v2\x1e.streamgate.v1.OwnershipChangeH\x00R\townership\x128\n" +
 	"\acatalog\x18\x02 \x01(\v2\x1c.streamgate.v1.CatalogChangeH\x00R\acatalogB\x06\n" +
-	"\x04kind\"U\n" +
+	"\x04kind\"o\n" +
 	"\tChainView\x12+\n" +
 	"\x04head\x18\x01 \x01(\v2\x17.streamgate.v1.BlockRefR\x04head\x12\x1b\n" +
-	"\tage_nanos\x18\x02 \x01(\x03R\bageNanosBCZAgithub.com/streamgate/streamgate/proto/streamgate/v1;streamgatev1b\x06proto3"
+	"\tage_nanos\x18\x02 \x01(\x03R\bageNanos\x12\x18\n" +
+	"\aresting\x18\x03 \x01(\bR\arestingBCZAgithub.com/streamgate/streamgate/proto/streamgate/v1;streamgatev1b\x06proto3"
 
 var (
 	file_streamgate_v1_revocation_proto_rawDescOnce sync.Once

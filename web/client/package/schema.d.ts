@@ -4504,6 +4504,8 @@ export interface components {
             gas: components["schemas"]["Gas"] | null;
             /** @description State of each watcher that answered. */
             watchers: components["schemas"]["ChainWatcher"][];
+            /** @description True if the watcher that reports the head rests, because nobody needs the chain. A high age is then no fault. */
+            resting?: boolean;
         };
         /** @description A node's view of a chain that it watches. */
         ChainWatcher: {
@@ -4520,6 +4522,8 @@ export interface components {
             /** @description Number of providers that must agree. */
             quorum?: number;
             providers?: components["schemas"]["Provider"][];
+            /** @description True while nobody needs the chain and its head is read on schedule. A high age is then no fault. */
+            resting?: boolean;
         };
         /** @description An RPC provider of a watcher. */
         Provider: {
@@ -4550,6 +4554,10 @@ export interface components {
             reads?: string;
             /** @description Helper contracts that the chain does not have. */
             lacks?: string[];
+            /** @description This node's calls in 30 days, at the rate that it has measured. Missing if it has made none. */
+            projected_calls_per_month?: number;
+            /** @description Time over which that rate was measured: since the node started, and at most a week. */
+            measured_over_ns?: number;
         };
         /** @description The chain's gas prices in wei, per unit of gas except l1_data_fee. */
         Gas: {
@@ -5735,6 +5743,8 @@ export interface components {
                 /** @description Number of providers that must agree. */
                 quorum?: number;
                 providers?: components["schemas"]["Provider"][];
+                /** @description True while nobody needs the chain and its head is read on schedule. A high age is then no fault. */
+                resting?: boolean;
             }[];
             /** @description Requests from viewers in progress. */
             requests: number;

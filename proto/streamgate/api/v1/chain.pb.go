@@ -38,7 +38,9 @@ type Chain struct {
 	// Null if no watcher has reported it.
 	Gas *Gas `protobuf:"bytes,8,opt,name=gas,proto3" json:"gas,omitempty"`
 	// State of each watcher that answered.
-	Watchers      []*ChainWatcher `protobuf:"bytes,9,rep,name=watchers,proto3" json:"watchers,omitempty"`
+	Watchers []*ChainWatcher `protobuf:"bytes,9,rep,name=watchers,proto3" json:"watchers,omitempty"`
+	// True if the watcher that reports the head rests, because nobody needs the chain. A high age is then no fault.
+	Resting       *bool `protobuf:"varint,10,opt,name=resting,proto3,oneof" json:"resting,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -136,6 +138,13 @@ func (x *Chain) GetWatchers() []*ChainWatcher {
 	return nil
 }
 
+func (x *Chain) GetResting() bool {
+	if x != nil && x.Resting != nil {
+		return *x.Resting
+	}
+	return false
+}
+
 // A node's view of a chain that it watches.
 type ChainWatcher struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -150,8 +159,10 @@ type ChainWatcher struct {
 	// Measured block time.
 	BlockTimeNs *int64 `protobuf:"varint,7,opt,name=block_time_ns,json=blockTimeNs,proto3,oneof" json:"block_time_ns,omitempty"`
 	// Number of providers that must agree.
-	Quorum        *int32      `protobuf:"varint,8,opt,name=quorum,proto3,oneof" json:"quorum,omitempty"`
-	Providers     []*Provider `protobuf:"bytes,9,rep,name=providers,proto3" json:"providers,omitempty"`
+	Quorum    *int32      `protobuf:"varint,8,opt,name=quorum,proto3,oneof" json:"quorum,omitempty"`
+	Providers []*Provider `protobuf:"bytes,9,rep,name=providers,proto3" json:"providers,omitempty"`
+	// True while nobody needs the chain and its head is read on schedule. A high age is then no fault.
+	Resting       *bool `protobuf:"varint,10,opt,name=resting,proto3,oneof" json:"resting,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -249,6 +260,13 @@ func (x *ChainWatcher) GetProviders() []*Provider {
 	return nil
 }
 
+func (x *ChainWatcher) GetResting() bool {
+	if x != nil && x.Resting != nil {
+		return *x.Resting
+	}
+	return false
+}
+
 // An RPC provider of a watcher.
 type Provider struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -275,9 +293,13 @@ type Provider struct {
 	// How several reads are combined.
 	Reads *string `protobuf:"bytes,14,opt,name=reads,proto3,oneof" json:"reads,omitempty"`
 	// Helper contracts that the chain does not have.
-	Lacks         []string `protobuf:"bytes,15,rep,name=lacks,proto3" json:"lacks,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Lacks []string `protobuf:"bytes,15,rep,name=lacks,proto3" json:"lacks,omitempty"`
+	// This node's calls in 30 days, at the rate that it has measured. Missing if it has made none.
+	ProjectedCallsPerMonth *uint64 `protobuf:"varint,16,opt,name=projected_calls_per_month,json=projectedCallsPerMonth,proto3,oneof" json:"projected_calls_per_month,omitempty"`
+	// Time over which that rate was measured: since the node started, and at most a week.
+	MeasuredOverNs *int64 `protobuf:"varint,17,opt,name=measured_over_ns,json=measuredOverNs,proto3,oneof" json:"measured_over_ns,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *Provider) Reset() {
@@ -413,6 +435,20 @@ func (x *Provider) GetLacks() []string {
 		return x.Lacks
 	}
 	return nil
+}
+
+func (x *Provider) GetProjectedCallsPerMonth() uint64 {
+	if x != nil && x.ProjectedCallsPerMonth != nil {
+		return *x.ProjectedCallsPerMonth
+	}
+	return 0
+}
+
+func (x *Provider) GetMeasuredOverNs() int64 {
+	if x != nil && x.MeasuredOverNs != nil {
+		return *x.MeasuredOverNs
+	}
+	return 0
 }
 
 // The chain's gas prices in wei, per unit of gas except l1_data_fee.
@@ -685,7 +721,7 @@ var File_streamgate_api_v1_chain_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_chain_proto_rawDesc = "" +
 	"\n" +
-	"\x1dstreamgate/api/v1/chain.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a google/protobuf/field_mask.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1fstreamgate/api/v1/options.proto\"\x95\x02\n" +
+	"\x1dstreamgate/api/v1/chain.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a google/protobuf/field_mask.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xc0\x02\n" +
 	"\x05Chain\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x12\n" +
@@ -697,7 +733,11 @@ const file_streamgate_api_v1_chain_proto_rawDesc = "" +
 	"\awatched\x18\x06 \x01(\bR\awatched\x12\x14\n" +
 	"\x05nodes\x18\a \x03(\tR\x05nodes\x120\n" +
 	"\x03gas\x18\b \x01(\v2\x16.streamgate.api.v1.GasB\x06\x8a\xe7\x18\x02p\x01R\x03gas\x12;\n" +
-	"\bwatchers\x18\t \x03(\v2\x1f.streamgate.api.v1.ChainWatcherR\bwatchers\"\x8b\x03\n" +
+	"\bwatchers\x18\t \x03(\v2\x1f.streamgate.api.v1.ChainWatcherR\bwatchers\x12\x1d\n" +
+	"\aresting\x18\n" +
+	" \x01(\bH\x00R\aresting\x88\x01\x01B\n" +
+	"\n" +
+	"\b_resting\"\xb6\x03\n" +
 	"\fChainWatcher\x12\x12\n" +
 	"\x04node\x18\x01 \x01(\tR\x04node\x12\x14\n" +
 	"\x05chain\x18\x02 \x01(\x04R\x05chain\x12,\n" +
@@ -707,12 +747,16 @@ const file_streamgate_api_v1_chain_proto_rawDesc = "" +
 	"\tfinalized\x18\x06 \x01(\x04H\x01R\tfinalized\x88\x01\x01\x12'\n" +
 	"\rblock_time_ns\x18\a \x01(\x03H\x02R\vblockTimeNs\x88\x01\x01\x12\x1b\n" +
 	"\x06quorum\x18\b \x01(\x05H\x03R\x06quorum\x88\x01\x01\x12A\n" +
-	"\tproviders\x18\t \x03(\v2\x1b.streamgate.api.v1.ProviderB\x06\x8a\xe7\x18\x02h\x01R\tprovidersB\x06\n" +
+	"\tproviders\x18\t \x03(\v2\x1b.streamgate.api.v1.ProviderB\x06\x8a\xe7\x18\x02h\x01R\tproviders\x12\x1d\n" +
+	"\aresting\x18\n" +
+	" \x01(\bH\x04R\aresting\x88\x01\x01B\x06\n" +
 	"\x04_gasB\f\n" +
 	"\n" +
 	"_finalizedB\x10\n" +
 	"\x0e_block_time_nsB\t\n" +
-	"\a_quorum\"\xd8\x04\n" +
+	"\a_quorumB\n" +
+	"\n" +
+	"\b_resting\"\xfa\x05\n" +
 	"\bProvider\x12\x12\n" +
 	"\x04host\x18\x01 \x01(\tR\x04host\x12\x12\n" +
 	"\x04used\x18\x02 \x01(\bR\x04used\x121\n" +
@@ -732,14 +776,18 @@ const file_streamgate_api_v1_chain_proto_rawDesc = "" +
 	"\x10calls_per_second\x18\f \x01(\x01H\x03R\x0ecallsPerSecond\x88\x01\x01\x12 \n" +
 	"\tlog_range\x18\r \x01(\x04H\x04R\blogRange\x88\x01\x01\x12\x19\n" +
 	"\x05reads\x18\x0e \x01(\tH\x05R\x05reads\x88\x01\x01\x12\x1c\n" +
-	"\x05lacks\x18\x0f \x03(\tB\x06\x8a\xe7\x18\x02h\x01R\x05lacksB\r\n" +
+	"\x05lacks\x18\x0f \x03(\tB\x06\x8a\xe7\x18\x02h\x01R\x05lacks\x12>\n" +
+	"\x19projected_calls_per_month\x18\x10 \x01(\x04H\x06R\x16projectedCallsPerMonth\x88\x01\x01\x12-\n" +
+	"\x10measured_over_ns\x18\x11 \x01(\x03H\aR\x0emeasuredOverNs\x88\x01\x01B\r\n" +
 	"\v_last_errorB\x0f\n" +
 	"\r_error_age_nsB\x10\n" +
 	"\x0e_calls_per_dayB\x13\n" +
 	"\x11_calls_per_secondB\f\n" +
 	"\n" +
 	"_log_rangeB\b\n" +
-	"\x06_reads\"\xdb\x02\n" +
+	"\x06_readsB\x1c\n" +
+	"\x1a_projected_calls_per_monthB\x13\n" +
+	"\x11_measured_over_ns\"\xdb\x02\n" +
 	"\x03Gas\x12!\n" +
 	"\fblock_number\x18\x01 \x01(\x04R\vblockNumber\x12\x15\n" +
 	"\x06age_ns\x18\x02 \x01(\x03R\x05ageNs\x12\x19\n" +
@@ -824,6 +872,7 @@ func file_streamgate_api_v1_chain_proto_init() {
 	}
 	file_streamgate_api_v1_common_proto_init()
 	file_streamgate_api_v1_options_proto_init()
+	file_streamgate_api_v1_chain_proto_msgTypes[0].OneofWrappers = []any{}
 	file_streamgate_api_v1_chain_proto_msgTypes[1].OneofWrappers = []any{}
 	file_streamgate_api_v1_chain_proto_msgTypes[2].OneofWrappers = []any{}
 	file_streamgate_api_v1_chain_proto_msgTypes[3].OneofWrappers = []any{}

@@ -1363,8 +1363,10 @@ type NodeStatus_Chain struct {
 	// Measured block time.
 	BlockTimeNs *int64 `protobuf:"varint,6,opt,name=block_time_ns,json=blockTimeNs,proto3,oneof" json:"block_time_ns,omitempty"`
 	// Number of providers that must agree.
-	Quorum        *int32      `protobuf:"varint,7,opt,name=quorum,proto3,oneof" json:"quorum,omitempty"`
-	Providers     []*Provider `protobuf:"bytes,8,rep,name=providers,proto3" json:"providers,omitempty"`
+	Quorum    *int32      `protobuf:"varint,7,opt,name=quorum,proto3,oneof" json:"quorum,omitempty"`
+	Providers []*Provider `protobuf:"bytes,8,rep,name=providers,proto3" json:"providers,omitempty"`
+	// True while nobody needs the chain and its head is read on schedule. A high age is then no fault.
+	Resting       *bool `protobuf:"varint,9,opt,name=resting,proto3,oneof" json:"resting,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1453,6 +1455,13 @@ func (x *NodeStatus_Chain) GetProviders() []*Provider {
 		return x.Providers
 	}
 	return nil
+}
+
+func (x *NodeStatus_Chain) GetResting() bool {
+	if x != nil && x.Resting != nil {
+		return *x.Resting
+	}
+	return false
 }
 
 // A report from a node that has trouble reaching the edge.
@@ -1580,7 +1589,7 @@ const file_streamgate_api_v1_node_proto_rawDesc = "" +
 	"\x06reason\x18\x03 \x01(\tR\x06reason\"A\n" +
 	"\x05Place\x12\x1a\n" +
 	"\blatitude\x18\x01 \x01(\x01R\blatitude\x12\x1c\n" +
-	"\tlongitude\x18\x02 \x01(\x01R\tlongitude\"\xfe\a\n" +
+	"\tlongitude\x18\x02 \x01(\x01R\tlongitude\"\xa9\b\n" +
 	"\n" +
 	"NodeStatus\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\tR\aversion\x12\x1b\n" +
@@ -1606,7 +1615,7 @@ const file_streamgate_api_v1_node_proto_rawDesc = "" +
 	"goroutines\x1a4\n" +
 	"\x06Reason\x12\x12\n" +
 	"\x04part\x18\x01 \x01(\tR\x04part\x12\x16\n" +
-	"\x06reason\x18\x02 \x01(\tR\x06reason\x1a\xf0\x02\n" +
+	"\x06reason\x18\x02 \x01(\tR\x06reason\x1a\x9b\x03\n" +
 	"\x05Chain\x12\x14\n" +
 	"\x05chain\x18\x01 \x01(\x04R\x05chain\x12,\n" +
 	"\x04head\x18\x02 \x01(\v2\x18.streamgate.api.v1.BlockR\x04head\x12\x15\n" +
@@ -1615,12 +1624,15 @@ const file_streamgate_api_v1_node_proto_rawDesc = "" +
 	"\tfinalized\x18\x05 \x01(\x04H\x01R\tfinalized\x88\x01\x01\x12'\n" +
 	"\rblock_time_ns\x18\x06 \x01(\x03H\x02R\vblockTimeNs\x88\x01\x01\x12\x1b\n" +
 	"\x06quorum\x18\a \x01(\x05H\x03R\x06quorum\x88\x01\x01\x12A\n" +
-	"\tproviders\x18\b \x03(\v2\x1b.streamgate.api.v1.ProviderB\x06\x8a\xe7\x18\x02h\x01R\tprovidersB\x06\n" +
+	"\tproviders\x18\b \x03(\v2\x1b.streamgate.api.v1.ProviderB\x06\x8a\xe7\x18\x02h\x01R\tproviders\x12\x1d\n" +
+	"\aresting\x18\t \x01(\bH\x04R\aresting\x88\x01\x01B\x06\n" +
 	"\x04_gasB\f\n" +
 	"\n" +
 	"_finalizedB\x10\n" +
 	"\x0e_block_time_nsB\t\n" +
-	"\a_quorum\"\xdb\x02\n" +
+	"\a_quorumB\n" +
+	"\n" +
+	"\b_resting\"\xdb\x02\n" +
 	"\fEdgeSteering\x12E\n" +
 	"\x05state\x18\x01 \x01(\tB/\x8a\xe7\x18+\x12)up recovering full weight-0 draining downR\x05state\x12\x1b\n" +
 	"\x06reason\x18\x02 \x01(\tH\x00R\x06reason\x88\x01\x01\x12\x16\n" +

@@ -12,6 +12,7 @@ import { useIsOwner, useMay } from '../signin/who';
 import { Failed, Fault, Ring, type RingState, Skeleton } from '../ui/bits';
 import { useAct, useLoad } from '../use';
 import { Alerts } from './alerts';
+import { ProviderCalls } from './calls';
 import { capitalized } from './words';
 
 type Check = Schemas['SiteCheck'];
@@ -75,6 +76,7 @@ export function StatusPage(): JSX.Element {
           <Row key={c.name} check={c} />
         ))}
       </ul>
+      <ProviderCalls />
       {isOwner && <Alerts changed={report.reload} />}
     </div>
   );
