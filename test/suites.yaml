@@ -819,6 +819,13 @@ benchmarks:
     needs: [setup, setup-contracts, build]
     run: go test -vet=off -count=1 -parallel 4 -timeout 30m ./test/faults/payments -run '^$' -bench "Claims$RUN" -benchtime 1x $FLAGS
 
+  - name: bench-idle
+    about: provider calls of a quiet site beside release 0.5, and the first viewer's wait; 42 minutes; FLAGS="-idle 5m"
+    needs: [setup, setup-contracts, build]
+    run: |
+      previous=$(test/release/upgrade/build.sh 0.5)
+      go test -vet=off -count=1 -timeout 90m ./test/faults/payments -run '^$' -bench Idle -benchtime 1x -previous "$previous" $FLAGS
+
   - name: bench-members
     about: a checkout and a renewal with 50,000 members against 5,000, their memory, and the start; FLAGS="-members 10000"
     run: go test -vet=off ./origin/shop -run '^$' -bench Members -benchtime 1x -timeout 20m -args $FLAGS

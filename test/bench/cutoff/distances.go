@@ -96,7 +96,10 @@ func measureDistances(ctx context.Context, o options, out io.Writer) (err error)
 	}()
 	say("starting a watcher and two edges behind relays")
 	f.Fleet, err = fleet.Start(ctx, fleet.Config{Edges: 2, PerWallet: 64, Bin: filepath.Dir(harness.Binary()), Logs: logs,
-		Configure: func(n *harness.Node) error { return f.addRelays(ctx, n) }}, wallets)
+		Configure: func(n *harness.Node) error {
+			n.Config.Node.ChainRest = chainRest
+			return f.addRelays(ctx, n)
+		}}, wallets)
 	if err != nil {
 		return err
 	}
@@ -111,7 +114,11 @@ func measureDistances(ctx context.Context, o options, out io.Writer) (err error)
 	if err != nil {
 		return err
 	}
-	if rows = append(rows, first); o.json {
+	woken, err := f.measureAfterRest(ctx, far, o.sales)
+	if err != nil {
+		return err
+	}
+	if rows = append(rows, first, woken); o.json {
 		return json.NewEncoder(out).Encode(rows)
 	}
 	return printDistances(out, rows, o.sales)
@@ -237,6 +244,11 @@ func (f *farFleet) sellAsFirstViewer(ctx context.Context, d distance) (sale, err
 	if err != nil {
 		return sale{}, err
 	}
+	return f.sellAtOnce(ctx, session)
+}
+
+// sellAtOnce sells the pass of a session that has just opened, and closes it.
+func (f *farFleet) sellAtOnce(ctx context.Context, session harness.Session) (sale, error) {
 	proto := protocols()[0]
 	s, err := f.sell(ctx, f.Chain, []*probe{{proto: proto, session: session, poll: connection(proto, f.TLS(), 0)}}, 0)
 	return s, errors.Join(err, f.Viewer().Close(ctx, session))

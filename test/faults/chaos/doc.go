@@ -21,6 +21,7 @@
 // A cluster runs 25 schedules of about 11 s: transfers without faults, up to 8.5 s of faults, then recovery.
 // Throughout, a pass is transferred every 0.25 to 1.4 s. Nodes are killed for 0.2 to 5 s or frozen for 0.5 to 8 s, and
 // reorgs replace up to 5 blocks with up to 6 (schedule.go). A creator also renames the video. -show prints a schedule.
+// After each schedule all viewers leave, the watchers rest while passes move, and the viewers return (rest.go).
 //
 // # Violations
 //
@@ -33,6 +34,7 @@
 //   - Compromised edge: with an edge's certificate, the cluster's secret and one login, the driver gets keys or media
 //     for other wallets through forged or expired proofs and tickets. It is also a violation if that login gets no key.
 //   - Show, with -live: a holder gets no new part after the faults, or a segment differs between edges or schedules.
+//   - Rest: the watchers do not rest, a node is not ready meanwhile, or a wallet that lost its pass then gets anything.
 //   - Stability: a node exits by itself.
 //
 // There is one origin; test/e2e/join tests two.

@@ -49,6 +49,7 @@ func startNodes(ctx context.Context, o options, l lab, logs string, c *chain) (*
 	}
 	for _, node := range d.Nodes {
 		node.Config.Cluster.Profile, node.Config.Log.Level = "edge", o.logLevel
+		node.Config.Node.ChainRest = chainRest
 		for _, e := range edgeNames() {
 			node.Config.Origin.LoginDomains = append(node.Config.Origin.LoginDomains, d.Node(e).Config.Edge.Addr)
 		}

@@ -21,6 +21,7 @@ type report struct {
 	unbounded  int // violations of a bound of zero
 	count      map[kind]int
 	moved      int
+	rests      int
 	tally      tally
 	calm, hard []time.Duration
 	healed     []time.Duration
@@ -42,6 +43,7 @@ func (r *report) add(o outcome) {
 		r.count[k] += n
 	}
 	r.moved += o.moved
+	r.rests += o.rests
 	r.lies, r.given = r.lies+o.lies, r.given+o.given
 	r.tally.add(o.tally)
 	r.calm, r.hard = append(r.calm, o.calm...), append(r.hard, o.hard...)
@@ -64,6 +66,7 @@ func (r *report) print(w io.Writer, b bounds) {
 		}
 	}
 	row("faults", "%s", strings.Join(kinds, ", "))
+	row("rests", "%d, each with transfers and a waking", r.rests)
 	row("transfers", "%d under faults, %d without; %d renames", r.count[transfer], r.moved, r.count[rename])
 	row("served", "%.1f MB in %d responses and in streams", float64(r.tally.bytes)/1e6, r.tally.served)
 	row("refused; in doubt; no session; no answer", "%d; %d; %d; %d", r.tally.refused, r.tally.stale, r.tally.gone, r.tally.failed)

@@ -43,6 +43,7 @@ type outcome struct {
 	lines      []string // log of actions with their times
 	count      map[kind]int
 	moved      int
+	rests      int
 	lies       int // requests of the compromised edge
 	given      int // keys that it got for its own viewer
 	tally      tally
@@ -103,6 +104,13 @@ func (w world) round(ctx context.Context, sch schedule) (outcome, error) {
 	if d := worst(out.calm); tier.Timed() && d > w.o.bounds.spread() {
 		out.violations = append(out.violations, violation{stormed, fmt.Sprintf("without faults, the last byte came %v after a loss, bound %v", ago(d), w.o.bounds.spread())})
 	}
+
+	afterRest, err := w.rest(ctx, uint64(sch.Seed))
+	out.violations = append(out.violations, afterRest...)
+	if err != nil {
+		return out, err
+	}
+	out.rests++
 	return out, ctx.Err()
 }
 

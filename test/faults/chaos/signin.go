@@ -72,6 +72,7 @@ func (v *player) login(ctx context.Context) (string, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.tokens[v.wallet] = token
+	c.issued = append(c.issued, token)
 	c.tally.logins++
 	return token, nil
 }

@@ -33,6 +33,7 @@ type crowd struct {
 
 	mu       sync.Mutex // guards the fields below
 	tokens   []string   // bearer tokens by wallet
+	issued   []string   // all that are not signed out
 	received []received
 	tally    tally
 	files    *files
@@ -46,8 +47,7 @@ type files struct {
 
 // newCrowd starts a viewer for each wallet at each edge. They run until stopped.
 func newCrowd(ctx context.Context, n *nodes, trust *tls.Config) (*crowd, error) {
-	ctx, stop := context.WithCancel(ctx)
-	c := &crowd{nodes: n, trust: trust, stop: stop, tokens: make([]string, wallets)}
+	c := &crowd{nodes: n, trust: trust, tokens: make([]string, wallets)}
 	for w := range wallets {
 		for e := range edgeNames() {
 			tr := &http.Transport{TLSClientConfig: trust, ForceAttemptHTTP2: true, ResponseHeaderTimeout: answerWithin, TLSHandshakeTimeout: answerWithin}
@@ -66,14 +66,19 @@ func newCrowd(ctx context.Context, n *nodes, trust *tls.Config) (*crowd, error) 
 		return err
 	})
 	if err != nil {
-		stop()
 		return nil, err
 	}
+	c.start(ctx)
+	return c, nil
+}
+
+// start lets the viewers watch until close.
+func (c *crowd) start(ctx context.Context) {
+	ctx, c.stop = context.WithCancel(ctx)
 	for _, v := range c.viewers {
 		c.done.Go(func() { v.watch(ctx) })
 		c.done.Go(func() { v.trickle(ctx) })
 	}
-	return c, nil
 }
 
 // stay follows no redirects, because the response of another edge must not count as this one's.

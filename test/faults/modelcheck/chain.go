@@ -15,8 +15,10 @@ func (m *rig) canonical(w *world, tip int32) {
 	switch {
 	case m.t.blocks.at(tip).held:
 		w.lost, w.told, w.silent = never, never, 0
+		w.lostAtRest = 0
 	case w.lost == never:
 		w.lost, w.silent = 0, truth(m.t.blocks.at(tip).silent)
+		m.noteLossAtRest(w)
 	}
 }
 

@@ -11,7 +11,7 @@
 //
 //   - The chain makes a block with or without a transfer, ends the right silently, and reorganises.
 //   - Two watchers miss the head, announce a block late, crash and restart, start a new journal, follow the contract
-//     late, answer from the announced head, and push any range of entries.
+//     late, answer from the announced head, push any range of entries, and rest and wake.
 //   - The network loses, delays, reorders and duplicates pushes, loses, delays and reorders answers, and reports
 //     membership changes late.
 //   - The edge crashes and keeps its cursors, loses the ledger's actor, opens a session at any time, and has its wall
@@ -27,6 +27,7 @@
 //     until the right returns.
 //  3. Recovery, from one in 64 states: without further faults, exactly the entitled viewers are served within 5 ticks
 //     of a new block.
+//  4. Rests. Whoever loses the right while nobody watches and all watchers rest is never admitted.
 //
 // The model has one edge, wallet, token and chain, and no confirmations, seats or catalog; tests in actors/session and
 // cluster/fanout cover confirmations, paging and pruned journals. It assumes correct providers: one that lags extends

@@ -28,7 +28,7 @@ func (m *rig) restless(w world) string {
 			m.tellSession(&w, sessionEvent{what: opened})
 		}
 		for i := range w.w {
-			for _, s := range []stepKind{started, looked, showed, met} {
+			for _, s := range []stepKind{started, woken, looked, showed, met} {
 				w = m.try(w, s, i)
 			}
 		}

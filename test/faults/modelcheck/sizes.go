@@ -17,11 +17,13 @@ func sizes(name string) []Size {
 	crash := with(loss, "the edge crashes", func(s *Size) { s.T, s.Crashes, s.Opens, s.Gradual = 1, 1, 1, false })
 	silent := with(quick, "a right ends without an event", func(s *Size) { s.Blocks, s.Silent, s.R, s.Gradual = 0, 1, 2, false })
 	named := with(quick, "the named token is sold, and sales are announced", func(s *Size) { s.Named, s.Gradual = true, false })
+	rests := with(quick, "a watcher rests and wakes", func(s *Size) { s.Lone, s.Rests, s.Opens, s.Gradual = true, 2, 1, false })
+	restsWithReorg := with(rests, "a watcher rests and wakes, a reorg", func(s *Size) { s.Rests, s.Reorgs, s.Depth, s.Resets = 1, 1, 1, 1 })
 	switch name {
 	case "small":
-		return []Size{quick, silent}
+		return []Size{quick, silent, rests, restsWithReorg}
 	case "default":
-		return []Size{loss, ignorant, panics, resets, crash, silent, named}
+		return []Size{loss, ignorant, panics, resets, crash, silent, named, rests, restsWithReorg}
 	case "large":
 		return []Size{
 			with(loss, "a watcher dies", func(s *Size) { s.Stops = 1 }),
@@ -33,6 +35,7 @@ func sizes(name string) []Size {
 			with(silent, "no event, T is two ticks, R is one", func(s *Size) { s.T, s.R = 2, 1 }),
 			with(silent, "no event, a watcher dies", func(s *Size) { s.Stops = 1 }),
 			with(silent, "no event, the edge crashes", func(s *Size) { s.Crashes, s.Opens = 1, 1 }),
+			with(rests, "two watchers rest and wake", func(s *Size) { s.Lone = false }),
 			with(loss, "pushes", func(s *Size) { s.Pushes = true }),
 			with(loss, "the edge crashes, T is two ticks", func(s *Size) { s.Crashes, s.Opens = 1, 1 }),
 			with(loss, "an edge that has just started", func(s *Size) { s.Cold, s.Opens = true, 1 }),
@@ -70,6 +73,8 @@ func wrongs() []struct {
 		{tokenUnnamed, "the verdict does not name the token, so its sale holds nothing", with(func(s *Size) { s.Named = true })},
 		{neverReread, "rights are not rechecked without an event", silent},
 		{rereadFromArrival, "a recheck counts from its answer instead of from the last confirmation of the chain", silent},
+		{restIsLease, "a resting watcher reports its head as fresh", with(func(s *Size) { s.Rests = 1 })},
+		{decidesAtRest, "a resting watcher decides at its last head", with(func(s *Size) { s.Rests, s.Opens = 2, 1 })},
 		{wallClock, "the edge measures time with the wall clock, which may go back", with(func(s *Size) { s.Jumps = 1 })},
 	}
 }

@@ -28,13 +28,15 @@ type world struct {
 	told int32 // when the edge's sessions were told of that loss
 	// silent: lost without an event
 	silent int32
-	w      [watchers]watcher
-	e      edge
-	pull   [watchers]pull
-	late   [watchers]pull // answers to earlier questions, from before a watcher reconnected
-	push   [pushes]push
-	q      [questions]question // latest first
-	used   budget
+	// lostAtRest: lost while nobody watched and all watchers rested
+	lostAtRest int32
+	w          [watchers]watcher
+	e          edge
+	pull       [watchers]pull
+	late       [watchers]pull // answers to earlier questions, from before a watcher reconnected
+	push       [pushes]push
+	q          [questions]question // latest first
+	used       budget
 }
 
 // watcher is a node that follows the chain.
@@ -47,6 +49,7 @@ type watcher struct {
 	journal                     int32
 	shown, of                   int32 // entries up to that head, and the generation
 	covers                      int32 // it follows the contract
+	rest                        int32 // awake, asleep or waking
 }
 
 // edge serves one viewer or none.
@@ -91,7 +94,7 @@ type question struct {
 
 // budget counts the used events of a size.
 type budget struct {
-	blocks, silent, reorgs, resets, stops, crashes, panics, opens, jumps int32
+	blocks, silent, reorgs, resets, stops, crashes, panics, opens, jumps, rests int32
 }
 
 // Size limits an exploration. Everything else is unlimited: time, reads of watchers, pushes and
@@ -114,6 +117,7 @@ type Size struct {
 	Panics  int32 // panics of the ledger's actor, while executing effects
 	Opens   int32 // new sessions after the first
 	Jumps   int32 // jumps of the edge's wall clock
+	Rests   int32 // times that a watcher falls asleep
 	// Wait is the timeout of a pull in ticks. With Hasty it may also fail earlier.
 	Wait  int32
 	Hasty bool
@@ -128,6 +132,8 @@ type Size struct {
 	Pushes bool
 	// Ignorant makes the second watcher follow the contract only after it was asked about it.
 	Ignorant bool
+	// Lone leaves the second watcher out.
+	Lone bool
 	// Cold starts with an edge that has just started, instead of one that serves.
 	Cold bool
 }
@@ -151,4 +157,6 @@ const (
 	tokenUnnamed               // the verdict does not name the token
 	neverReread                // rights are not rechecked without an event
 	rereadFromArrival          // a recheck counts from its answer
+	restIsLease                // a resting watcher reports its head as fresh
+	decidesAtRest              // a resting watcher decides at its last head
 )

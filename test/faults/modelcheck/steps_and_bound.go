@@ -42,6 +42,9 @@ func (m *rig) Start() []world {
 	if m.size.Ignorant {
 		w.w[1].covers = 0
 	}
+	if m.size.Lone {
+		w.w[1].up, w.e.meets[1] = 0, none
+	}
 	for i := range w.push {
 		w.push[i] = push{none, none}
 	}
@@ -52,7 +55,7 @@ func (m *rig) Start() []world {
 		return []world{w}
 	}
 	for i := range w.w {
-		if i == 0 || !m.size.Ignorant {
+		if i == 0 || (!m.size.Ignorant && !m.size.Lone) {
 			if m.size.Split {
 				w = m.do(w, paged, i)
 			}
@@ -87,6 +90,9 @@ func (m *rig) Wrong(w world) string {
 	if !m.serves(&w) {
 		return m.restless(w)
 	}
+	if w.lostAtRest != 0 {
+		return "admitted although the right was lost while the chain rested"
+	}
 	if w.silent == 0 && w.lost > m.size.T {
 		return fmt.Sprintf("served %d ticks after the right was lost, T is %d", w.lost, m.size.T)
 	}
@@ -106,7 +112,11 @@ func (m *rig) Wrong(w world) string {
 func (m *rig) Steps(w world, take func(step, world)) {
 	m.mining(w, take)
 	for i := range w.w {
+		if i > 0 && m.size.Lone {
+			break
+		}
 		m.looking(w, i, take)
+		m.resting(w, i, take)
 		m.answering(w, i, take)
 		m.pushing(w, i, take)
 		m.deciding(w, i, take)
@@ -130,6 +140,7 @@ func (m *rig) Steps(w world, take func(step, world)) {
 		}
 	}
 	m.living(w, take)
+	m.leaving(w, take)
 	n := w
 	m.pass(&n)
 	take(step{what: tock}, n)

@@ -72,7 +72,7 @@ type batchKey struct {
 	generation, incarnation, last, after uint64
 	journal, head, age                   int32
 	entries                              int32
-	reset, covered                       bool
+	reset, covered, resting              bool
 	check                                uint64
 }
 

@@ -37,6 +37,9 @@ const (
 	openedOne
 	crashed
 	leapt
+	rested
+	woken
+	left
 )
 
 // say describes a step and the resulting state.
@@ -88,6 +91,12 @@ func (m *rig) say(s step, w world) string {
 		out = "a viewer opens a session"
 	case crashed:
 		out = "the edge crashes and restarts"
+	case rested:
+		out = "watcher " + who + " falls asleep"
+	case woken:
+		out = "watcher " + who + " is woken"
+	case left:
+		out = "the viewer leaves"
 	case leapt:
 		out = fmt.Sprintf("the edge's wall clock goes back %d ticks", jump)
 	}

@@ -26,7 +26,7 @@ func (m *rig) looking(w world, i int, take func(step, world)) {
 		n := w
 		m.show(&n.w[i])
 		take(step{what: showed, a: int32(i)}, n)
-	case at.tip != w.tip || at.confirmed != 0:
+	case at.tip != w.tip || at.confirmed != 0 || at.rest == waking:
 		n := w
 		m.look(&n, i)
 		take(step{what: looked, a: int32(i)}, n)
@@ -65,6 +65,9 @@ func (m *rig) look(w *world, i int) {
 		if !m.size.Gradual {
 			m.show(at)
 		}
+	}
+	if at.rest == waking && at.looked == never {
+		at.rest = awake
 	}
 }
 
@@ -111,8 +114,11 @@ func (m *rig) view(at watcher) *model.ChainView {
 	if at.confirmed == never {
 		return nil
 	}
+	if m.broken == restIsLease && at.rest != awake {
+		at.confirmed = 0
+	}
 	return &model.ChainView{Head: m.t.ref(at.head), Age: time.Duration(at.confirmed) * tick,
-		Seq: uint64(at.shown), Generation: generationOf(at.of)}
+		Seq: uint64(at.shown), Generation: generationOf(at.of), Resting: at.rest != awake}
 }
 
 // source returns a watcher's feed.
@@ -126,6 +132,7 @@ func (m *rig) batch(at watcher, b fanout.Batch) int32 {
 		entries: int32(len(b.Entries)), reset: b.Reset, covered: b.Covered, check: b.Check}
 	if b.View != nil {
 		k.head, k.age = blockOf(b.View.Head), int32(b.View.Age/tick)
+		k.resting = b.View.Resting
 	}
 	return m.t.batches.id(k, b)
 }
@@ -155,6 +162,7 @@ func (m *rig) answering(w world, i int, take func(step, world)) {
 	n.pull[i].phase = answered
 	switch {
 	case b.View == nil || m.broken == leaseFromArrival:
+	case b.View.Resting: // the ledger also uses the time of the question by itself
 	case m.broken == ageIgnored:
 		b.View.Age = 0
 	default:
@@ -205,6 +213,9 @@ func (m *rig) pushing(w world, i int, take func(step, world)) {
 func (m *rig) deciding(w world, i int, take func(step, world)) {
 	at := w.w[i]
 	if at.up == 0 || m.widening(at) || at.confirmed == never || at.confirmed > m.size.T || !m.isCanonical(&w, at.head) {
+		return
+	}
+	if at.rest != awake && m.broken != decidesAtRest {
 		return
 	}
 	for j, q := range w.q {

@@ -11,4 +11,6 @@
 // the spending must not exceed.
 //
 // The tests of sales by card add a stand-in for Stripe. `make test-cards` runs them.
+//
+// The same site also shows a chain that rests, and `make bench-idle` counts its calls.
 package payments

@@ -75,6 +75,8 @@ type setup struct {
 	roundTrip  time.Duration    // to each provider; 0 for the usual one
 	// oneProvider leaves the second out. The first is also used by WebSocket.
 	oneProvider bool
+	rest        time.Duration // node.chain_rest
+	bin         string        // the program of all nodes; empty for this build
 
 	perAddress   int    // sponsored claims of a network, if there is an edge; 0 for 100
 	dollarSymbol string // under which the stand-in for USDC is listed; empty for the default
@@ -105,6 +107,7 @@ func startWorld(t testing.TB, s setup) *world {
 	}
 
 	w.cluster = harness.Deploy(t)
+	w.cluster.Bin = cmp.Or(s.bin, w.cluster.Bin)
 	w.cluster.Chains = []conf.Chain{chain}
 	var err error
 	w.origin, err = w.cluster.Add("origin-1", netlab.Loopback, model.OriginRole, model.WatcherRole)
@@ -112,6 +115,7 @@ func startWorld(t testing.TB, s setup) *world {
 	t.Cleanup(w.checkLog)
 	t.Cleanup(w.requests.Wait)
 	w.origin.Config.Origin.PublicURL = byName(w.origin.Base)
+	w.origin.Config.Node.ChainRest = s.rest
 	claims := &w.origin.Config.Origin.Claims
 	claims.KeyFile = w.cluster.Path("paying.key")
 	w.must(os.WriteFile(claims.KeyFile, []byte(hex.EncodeToString(crypto.FromECDSA(w.operator.key))), 0o600))
@@ -179,6 +183,13 @@ func (w *world) setFault(f rpctest.Fault) {
 
 // saw returns how often a text occurred in the requests to both providers.
 func (w *world) saw(text string) int { return w.providers[0].Saw(text) + w.providers[1].Saw(text) }
+
+// logged returns how often a text occurs in the origin's log.
+func (w *world) logged(text string) int {
+	log, err := os.ReadFile(w.origin.Log)
+	w.must(err)
+	return strings.Count(string(log), text)
+}
 
 func (w *world) checkLog() {
 	log, err := os.ReadFile(w.origin.Log)

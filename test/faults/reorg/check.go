@@ -41,8 +41,8 @@ func (w *world) check(ctx context.Context, doing string) (err error) {
 	var shown time.Time // when the watcher first had the chain's head
 	for {
 		moved := w.eye.watcher.HeadChanged()
-		var head rpc.Header
-		if err := w.node.client.Client().CallContext(ctx, &head, "eth_getBlockByNumber", "latest", false); err != nil {
+		head, err := w.chainHead(ctx)
+		if err != nil {
 			return err
 		}
 		if v := w.eye.watcher.View(); v != nil && v.Head.Hash == head.Hash {

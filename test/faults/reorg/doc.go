@@ -26,7 +26,8 @@
 //   - 20: a watcher restarts after the chain has advanced.
 //   - 20: all connections are closed.
 //   - 40: one or both providers answer wrongly.
-//   - 38: an empty block.
+//   - 20: the watcher rests while the chain advances, and a decision wakes it.
+//   - 18: an empty block.
 //   - 2: the chain stalls.
 //
 // The watcher uses one provider, several, or a quorum, in half of the runs with tight budgets or small batches. Four

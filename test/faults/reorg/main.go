@@ -107,7 +107,7 @@ func (w *world) play(ctx context.Context, steps int) error {
 		if err != nil {
 			return fmt.Errorf("operation %d, %s: %w", i, kind, err)
 		}
-		deep := kind == "reorg" || kind == "rollback" || kind == "restart"
+		deep := kind == "reorg" || kind == "rollback" || kind == "restart" || kind == "rest"
 		if !deep && i%10 != 9 {
 			continue
 		}

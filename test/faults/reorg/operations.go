@@ -14,6 +14,9 @@ func (w *world) step(ctx context.Context) (kind, what string, err error) {
 		who, s := w.draw(ctx)
 		_, err := w.node.send(ctx, w.keys[who], &s.to, s.data)
 		return "transaction", s.what, err
+	case n < 780:
+		what, err := w.rest(ctx)
+		return "rest", what, err
 	case n < 798:
 		return "block", "", w.node.commit(ctx)
 	case n < 800:
@@ -152,20 +155,29 @@ func (w *world) restart(ctx context.Context) (string, error) {
 	if err := w.shut(); err != nil {
 		return "", err
 	}
+	words, err := w.advanceUnwatched(ctx)
+	if err != nil {
+		return "", err
+	}
+	return "after [" + strings.Join(words, ", ") + "]", w.open(ctx)
+}
+
+// advanceUnwatched makes some transactions and perhaps a reorg, without a checkpoint, and describes them.
+func (w *world) advanceUnwatched(ctx context.Context) ([]string, error) {
 	var words []string
 	for range w.rng.IntN(6) {
 		who, s := w.draw(ctx)
 		words = append(words, s.what)
 		if _, err := w.node.send(ctx, w.keys[who], &s.to, s.data); err != nil {
-			return "", err
+			return nil, err
 		}
 	}
 	if w.rng.IntN(2) == 0 {
 		what, err := w.reorg(ctx)
 		if err != nil {
-			return "", err
+			return nil, err
 		}
 		words = append(words, "reorg "+what)
 	}
-	return "after [" + strings.Join(words, ", ") + "]", w.open(ctx)
+	return words, nil
 }

@@ -70,7 +70,7 @@ func (e *eye) readAll(ctx context.Context, s *sessions) (complete bool) {
 	all := s.held
 	s.mu.Unlock()
 	v := e.watcher.View()
-	if v == nil || len(all) == 0 {
+	if v == nil || len(all) == 0 || e.deserted.Load() {
 		return false
 	}
 	ctx, cancel := context.WithTimeout(ctx, patience)

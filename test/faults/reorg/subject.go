@@ -5,6 +5,7 @@ import (
 	"errors"
 	"path/filepath"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -46,6 +47,8 @@ type eye struct {
 	dbs     []*kv.DB
 	stop    context.CancelFunc
 	running sync.WaitGroup
+
+	deserted atomic.Bool // nobody watches, so the watcher may rest
 }
 
 // open starts the watcher with the data on disk.
@@ -62,12 +65,13 @@ func (w *world) open(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	c.Stuck = stuck
+	c.Stuck, c.Rest = stuck, restAfter
 	e := &eye{ear: newEar(), fresh: true}
 	ctx, e.stop = context.WithCancel(ctx)
 	if err := e.build(ctx, c, w); err != nil {
 		return errors.Join(err, e.close())
 	}
+	e.running.Go(func() { e.keepAwake(ctx) })
 	if !w.o.deaf {
 		e.running.Go(func() { e.reread(ctx, &w.sessions) })
 	}
