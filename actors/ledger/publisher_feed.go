@@ -116,7 +116,8 @@ func newFeedSource(f Feed, generation func() uint64) *feedSource {
 // pushOrder returns the order for a batch. It is computed once for all followers, and refuse is then
 // called if the batch affects any edge. refuse must not block.
 func (s *feedSource) pushOrder(b fanout.Batch, refuse func([]model.OwnershipChange, []model.NodeName)) *pushOrder {
-	if s.feed.Affected == nil || len(b.Entries) == 0 {
+	rests := b.View != nil && b.View.Resting // no session is affected, and a decision in advance would wake the chain
+	if s.feed.Affected == nil || len(b.Entries) == 0 || rests {
 		return noOrder
 	}
 	key := fmt.Sprint(b.Generation, " ", b.After, " ", len(b.Entries))

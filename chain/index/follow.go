@@ -13,8 +13,8 @@ import (
 const (
 	// followBlocks is how many blocks are fetched at a time.
 	followBlocks = 32
-	// maxLiveGap is the longest gap that is read at once. A longer one is read like a contract's past.
-	maxLiveGap = 2_000
+	// maxLiveGap is the longest gap that is read at once, as the watcher does. A longer one is read like a contract's past.
+	maxLiveGap = 10_000
 )
 
 // follow indexes the live contracts up to the watcher's newest block, a few blocks at a time, and

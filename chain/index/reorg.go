@@ -30,19 +30,9 @@ func (x *Index) commonBlock(theirs []rpc.Header) int {
 // After a gap, some or all are canonical. After a reorg below the window, none is, and the index
 // starts over.
 func (x *Index) resolveGap(ctx context.Context, theirs []rpc.Header) error {
-	var numbers []uint64
-	for _, h := range x.window {
-		if h.Number <= theirs[len(theirs)-1].Number {
-			numbers = append(numbers, h.Number)
-		}
-	}
-	now, err := x.source.Headers(ctx, numbers)
-	if err != nil && fault.KindOf(err) != fault.NotFound {
+	kept, err := x.countCanonical(ctx, theirs[len(theirs)-1].Number)
+	if err != nil {
 		return err
-	}
-	kept := 0
-	for kept < len(now) && now[kept].Hash == x.window[kept].Hash {
-		kept++
 	}
 	if kept == 0 {
 		x.log.Error("reorg below the window: index restarted", zap.Uint64("block", x.window[0].Number))
@@ -74,6 +64,28 @@ func (x *Index) resolveGap(ctx context.Context, theirs []rpc.Header) error {
 	}
 	x.publishContracts(demoted, func() { x.window = window })
 	return nil
+}
+
+// countCanonical returns how many of our blocks are canonical, by binary search. Those above the watcher's head do not
+// count, except the oldest: the watcher may still be catching up, and without that block the index would start over.
+func (x *Index) countCanonical(ctx context.Context, head uint64) (int, error) {
+	upToHead, _ := findBlock(x.window, head+1)
+	least, most := 0, max(upToHead, 1)
+	for least < most {
+		at := (least + most) / 2
+		now, err := x.source.Headers(ctx, []uint64{x.window[at].Number})
+		switch {
+		case fault.KindOf(err) == fault.NotFound && upToHead == 0:
+			return 0, nil
+		case err != nil:
+			return 0, err
+		case now[0].Hash == x.window[at].Hash:
+			least = at + 1
+		default:
+			most = at
+		}
+	}
+	return least, nil
 }
 
 // deepen returns the watcher's window, with an older block below it if the chain may rest. That window can be so short

@@ -6,10 +6,22 @@ import (
 	"slices"
 
 	"github.com/streamgate/streamgate/chain/rpc"
+	"github.com/streamgate/streamgate/internal/model"
 )
 
 // The window holds the blocks to which the index can return after a reorg. A watcher that catches up in ranges does not
 // learn every header, so the window may have gaps. The block above a gap stands for all blocks in it.
+
+// Tip returns the hash of the newest indexed block, zero before the first.
+func (x *Index) Tip() model.Hash {
+	x.mu.RLock()
+	defer x.mu.RUnlock()
+
+	if len(x.window) == 0 {
+		return model.Hash{}
+	}
+	return x.window[len(x.window)-1].Hash
+}
 
 // setWindow makes an update replace the window. Only the blocks above the last gap are stored, because release 0.5
 // expects consecutive ones.

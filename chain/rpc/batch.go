@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -63,11 +64,12 @@ func (c *Client) batchWithin(ctx context.Context, timeout time.Duration, elems [
 			elems[i].Error = c.provider.HideSecrets(elems[i].Error)
 		}
 	}()
-	refusals, why := 0, "" // since the last success, and the text of the last one
+	refusals, why := 0, ""        // since the last success, and the text of the last one
+	retries, burst := 0, maxBatch // after rate limits
 	for len(rest) > 0 {
-		n := min(c.batchSize(), len(rest))
+		n := min(c.batchSize(), burst, len(rest))
 		var left []*gethrpc.BatchElem
-		err := c.send(ctx, timeout, rest[0].Method, n, func(ctx context.Context) (err error) {
+		err := c.sendOnce(ctx, timeout, rest[0].Method, n, retries, func(ctx context.Context) (err error) {
 			left, err = c.sendBatch(ctx, rest[:n])
 			if err == nil && allDeclined(rest[:n]) {
 				return batchDeclined{rest[0].Error}
@@ -85,7 +87,17 @@ func (c *Client) batchWithin(ctx context.Context, timeout time.Duration, elems [
 				c.limits.resetBatchSize()
 			}
 			c.limits.batchAccepted(n)
-			rest, refusals = rest[n:], 0
+			rest, refusals, retries = rest[n:], 0, 0
+		case isWaitedOut(err):
+			if len(left) < n {
+				retries = 0
+			}
+			burst = max(1, min(burst, initialBatch>>retries)) // some providers refuse a whole batch that exceeds their burst
+			rest = append(slices.Clone(left), rest[n:]...)
+			if !awaitRate(ctx, min(len(rest), burst), retries) {
+				return err
+			}
+			retries++
 		case errors.As(err, &refusal) && refusals < maxBatchRefusals:
 			c.limits.batchRejected(n, n-len(left))
 			if refusals++; len(left) < n {
@@ -115,18 +127,18 @@ func (c *Client) batchSize() int {
 }
 
 // sendBatch makes the calls of one request. It returns those that the provider left out, with
-// batchRefused. A rate limit or a refused key fails the whole request.
+// batchRefused. A rate limit or a refused key fails the request, and the calls without a result are returned too.
 func (c *Client) sendBatch(ctx context.Context, elems []*gethrpc.BatchElem) (left []*gethrpc.BatchElem, err error) {
 	switch {
 	case len(elems) == 1: // providers may charge more for batches, or refuse them
 		e := elems[0]
 		e.Error = asRPCError(c.calls.CallContext(ctx, e.Result, e.Method, e.Args...))
 		if !IsAnswer(e.Error) {
-			return nil, e.Error
+			return failed(elems), e.Error
 		}
 	case c.web == nil:
 		if err := c.sendConcurrently(ctx, elems); err != nil {
-			return nil, err
+			return elems, err
 		}
 	default:
 		if err := c.postBatch(ctx, elems); err != nil {
@@ -137,10 +149,11 @@ func (c *Client) sendBatch(ctx context.Context, elems []*gethrpc.BatchElem) (lef
 	for _, e := range elems {
 		switch classifyError(e.Method, e.Error) {
 		case classRateLimited, classQuotaExhausted:
-			if answered > 0 {
+			// A meter paces or repeats short batches. Shrinking them to single calls would slow all requests for minutes.
+			if answered > 0 && (c.maxCalls == nil || len(elems) > initialBatch) {
 				c.limits.batchRejected(len(elems), answered)
 			}
-			return nil, e.Error
+			return failed(elems), e.Error
 		case classKeyRefused:
 			return nil, e.Error
 		case classBatchTooLong:
@@ -164,6 +177,11 @@ func (c *Client) sendBatch(ctx context.Context, elems []*gethrpc.BatchElem) (lef
 	}
 	err, left[0].Error = batchRefused{left[0].Error}, nil
 	return left, err
+}
+
+// failed returns the calls that have an error.
+func failed(elems []*gethrpc.BatchElem) []*gethrpc.BatchElem {
+	return slices.DeleteFunc(slices.Clone(elems), func(e *gethrpc.BatchElem) bool { return e.Error == nil })
 }
 
 // isResponseTooLarge reports whether geth skipped a call because the results before it in the

@@ -172,8 +172,18 @@ func (c *Client) call(ctx context.Context, result any, method string, args ...an
 	})
 }
 
-// send makes a request of n calls as soon as the meter allows it.
+// send makes a request of n calls as soon as the meter allows it, and again if the meter waits out a rate limit.
 func (c *Client) send(ctx context.Context, timeout time.Duration, method string, n int, do func(context.Context) error) error {
+	for retries := 0; ; retries++ {
+		err := c.sendOnce(ctx, timeout, method, n, retries, do)
+		if !isWaitedOut(err) || !awaitRate(ctx, n, retries) {
+			return err
+		}
+	}
+}
+
+// sendOnce is one attempt of send, after so many that a rate limit has refused.
+func (c *Client) sendOnce(ctx context.Context, timeout time.Duration, method string, n, retries int, do func(context.Context) error) error {
 	parent := ctx
 	waiting, admitted := context.WithTimeout(ctx, budgetTimeout)
 	err := c.meter.Begin(waiting, n)
@@ -192,6 +202,8 @@ func (c *Client) send(ctx context.Context, timeout time.Duration, method string,
 		c.meter.End(context.Canceled)
 	case err == nil && method == "eth_chainId": // a gateway may answer it without a node, a valid key or a quota
 		c.meter.End(context.Canceled)
+	case c.waitsOut(method, err, retries):
+		err = waitedOut{err}
 	default:
 		c.meter.End(err)
 	}

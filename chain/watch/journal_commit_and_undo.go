@@ -33,7 +33,7 @@ func (w *Watcher) commitBlocks(span trace.Span, undo int, add []block, version u
 		return nil
 	}
 	if undo > 0 {
-		w.noteDoubt()
+		w.reorgAt.Store(new(time.Now()))
 	}
 	out := update{remove: w.canonical.newest(undo), add: add}
 	changes := 0
@@ -63,37 +63,29 @@ func (w *Watcher) commitBlocks(span trace.Span, undo int, add []block, version u
 	return nil
 }
 
-// reset gives up the window and starts a new one below the head. The journal's new generation
+// reset gives up the window and starts a new one. The journal's new generation
 // tells readers to check everything again.
 func (w *Watcher) reset(ctx context.Context, n Node, head rpc.Header, at time.Time, why string) error {
-	base, err := n.Headers(ctx, []uint64{w.windowStart(head.Number)})
-	if err != nil {
-		return err
+	// While the chain rests, this is no fault: the window is short, and no session needs a longer one.
+	base, level := head, zap.InfoLevel
+	if !w.Resting() {
+		below, err := n.Headers(ctx, []uint64{w.windowStart(head.Number)})
+		if err != nil {
+			return err
+		}
+		base, level = below[0], zap.ErrorLevel
 	}
-
-	level := zap.ErrorLevel
-	if w.Resting() { // the window is one block, and no session has to be checked again
-		level = zap.InfoLevel
-	}
-	w.log.Log(level, "journal reset", zap.String("reason", why), zap.Uint64("block", base[0].Number))
+	w.log.Log(level, "journal reset", zap.String("reason", why), zap.Uint64("block", base.Number))
 
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.noteDoubt()
-	return w.replaceWindow(update{remove: w.canonical.blocks, add: []block{baseBlock(base[0])}, generation: newGeneration()}, at)
-}
-
-// noteDoubt records that what others have read of the window's blocks may be wrong. Used by Run alone.
-func (w *Watcher) noteDoubt() {
-	if !w.canonical.empty() {
-		w.doubtedUpTo.Store(w.canonical.tip().Number + uint64(w.chain.Window))
-		w.doubtedAt.Store(new(time.Now()))
-	}
+	w.reorgAt.Store(new(time.Now()))
+	return w.replaceWindow(update{remove: w.canonical.blocks, add: []block{baseBlock(base)}, generation: newGeneration()}, at)
 }
 
 // NoReorgFor reports whether the watcher follows the chain, and has found no reorg for so long.
 func (w *Watcher) NoReorgFor(d time.Duration) bool {
-	at, v := w.doubtedAt.Load(), w.View()
+	at, v := w.reorgAt.Load(), w.View()
 	return v != nil && !v.Overdue && (at == nil || time.Since(*at) >= d)
 }
 

@@ -58,3 +58,28 @@ func TestReceivedTokensContinueWhereTheSeedEnds(t *testing.T) {
 		t.Errorf("%d range requests", n)
 	}
 }
+
+func TestOnlyASeedOnAnotherBranchHasItsWindowReadAgain(t *testing.T) {
+	r := newRig(t)
+	contract := model.Address{0xcc}
+	r.fake.mine(move{token{contract, 1}, addr(1)}, move{token{contract, 2}, addr(2)})
+	for range window {
+		r.fake.mine()
+	}
+	r.start()
+	defer r.close()
+	head := r.settle().Head
+	r.watch(contract)
+
+	// Only a read of the logs finds the tokens, because the seed lacks them.
+	r.watcher.SeedReceivedTokens(func(model.Address, model.Wallet) ([]string, uint64, bool) { return nil, head.Number, true })
+	for wallet, tc := range map[model.Wallet]struct {
+		tip    model.Hash
+		tokens int
+	}{addr(1): {head.Hash, 0}, addr(2): {model.Hash{0xde, 0xad}, 1}} {
+		r.watcher.SetSeedTip(func() model.Hash { return tc.tip })
+		if ids, err := r.watcher.ReceivedTokens(t.Context(), contract, wallet); err != nil || len(ids) != tc.tokens {
+			t.Errorf("seed at %v: %v, %v", tc.tip, ids, err)
+		}
+	}
+}

@@ -110,7 +110,6 @@ func (w *Watcher) applyLogRecheck() error {
 	}
 	if len(out.rows) > 0 {
 		w.lateEvents.Add(1)
-		w.noteDoubt()
 		if err := w.store.commit(out); err != nil {
 			return err
 		}

@@ -55,6 +55,9 @@ type Seed func(contract model.Address, wallet model.Wallet) (ids []string, upTo 
 // chain. Call it before the watcher is used.
 func (w *Watcher) SeedReceivedTokens(s Seed) { w.seed = s }
 
+// SetSeedTip names the function that returns the seed's newest block. Call it before the watcher is used.
+func (w *Watcher) SetSeedTip(tip func() model.Hash) { w.seedTip = tip }
+
 // ReceivedTokens lists the newest 256 tokens of a contract that a wallet ever received, to own
 // (Transfer) or to use (UpdateUser). The caller must read whether the wallet still has them. The
 // error is Unsupported when the provider accepts only such small ranges that a viewer would wait
@@ -82,32 +85,55 @@ func (w *Watcher) ReceivedTokens(ctx context.Context, contract model.Address, wa
 	}
 
 	// A reorg may have replaced the newest blocks of what is known, so they are read again. Where ranges are short, a
-	// window takes dozens of calls. A seed that no reorg can have affected does not need that.
-	overlaps := []uint64{uint64(w.chain.Window)}
+	// window takes dozens of calls. A seed that follows our branch does not need that.
+	overlap := uint64(w.chain.Window)
 	if w.seed != nil {
-		if ids, upTo, ok := w.seed(contract, wallet); ok && upTo > known.upTo {
+		isCurrent := w.seedIsCurrent() && w.Watches(contract) // first: the seed only moves towards our tip
+		if ids, upTo, ok := w.seed(contract, wallet); ok && (isCurrent || upTo > known.upTo) {
 			known = receivedTokens{generation: view.Generation, upTo: min(upTo, view.Head.Number), ids: ids}
-			if upTo > w.doubtedUpTo.Load() && w.Watches(contract) {
-				overlaps = slices.Insert(overlaps, 0, seedOverlap)
+			if isCurrent {
+				overlap = seedOverlap
+				known.ids = w.withWindow(key, ids)
 			}
 		}
 	}
 
-	found := receivedTokens{generation: known.generation, upTo: view.Head.Number}
-	for _, overlap := range overlaps {
-		logs, err := w.receivedLogs(ctx, n, key, known.upTo-min(known.upTo, overlap), view.Head.Number)
-		if err != nil {
-			return nil, fault.Wrap(op, err)
-		}
+	logs, err := w.receivedLogs(ctx, n, key, known.upTo-min(known.upTo, overlap), view.Head.Number)
+	if err != nil {
+		return nil, fault.Wrap(op, err)
+	}
+	ids := withReceived(known.ids, logs)
+	w.received.Add(key, w.compareWithWindow(key, receivedTokens{generation: known.generation, upTo: view.Head.Number, ids: ids}))
+	return ids, nil
+}
 
-		found.ids = withReceived(known.ids, logs)
-		found = w.compareWithWindow(key, found)
-		if !found.complete.IsZero() {
-			break
+// seedIsCurrent reports whether the seed's newest block is in the window, or just before the gap below it.
+func (w *Watcher) seedIsCurrent() bool {
+	if w.seedTip == nil {
+		return false
+	}
+
+	tip := w.seedTip()
+	if gap := w.lastGap.Load(); gap != nil && gap.after == tip {
+		tip = gap.last
+	}
+	return slices.ContainsFunc(w.Window(), func(h rpc.Header) bool { return h.Hash == tip })
+}
+
+// withWindow adds the tokens that a wallet received within the window. A seed lacks those that only a second read found.
+func (w *Watcher) withWindow(key receivedKey, ids []string) []string {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+
+	for _, b := range w.canonical.blocks {
+		for _, c := range b.changes {
+			isReceived := c.Token.Contract == key.contract && c.To == key.wallet && c.Token.ID != ""
+			if isReceived && !slices.Contains(ids, c.Token.ID) {
+				ids = append(ids[max(0, len(ids)+1-maxReceived):], c.Token.ID)
+			}
 		}
 	}
-	w.received.Add(key, found)
-	return found.ids, nil
+	return ids
 }
 
 // withReceived adds the tokens of logs to a list. The result is never nil, which would mean unknown.

@@ -43,6 +43,7 @@ func (w *Watcher) Run(ctx context.Context) error {
 	for range prefetchWorkers {
 		workers.Go(func() { w.readWorker(ctx, &w.reader.prefetched) })
 	}
+	workers.Go(func() { w.addContracts(ctx) })
 	pauses := jitteredBackoff(firstPause, maxPause)
 	for i := 0; ctx.Err() == nil; i++ {
 		p := w.chain.Providers[i%len(w.chain.Providers)]
@@ -81,6 +82,9 @@ func (w *Watcher) followProvider(ctx context.Context, p chains.Provider) (peer s
 
 // followHead follows the chain closely while somebody needs it, and otherwise slowly.
 func (w *Watcher) followHead(ctx context.Context, n Node) (err error) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	w.connection.Store(&ctx)
 	w.node.Store(&n)
 	defer w.node.Store(nil)
 	w.log.Info("provider connected", zap.String("peer", n.Host()))

@@ -85,7 +85,6 @@ func (w *Watcher) startWindow(ctx context.Context, n Node, head rpc.Header, at t
 	if err != nil {
 		return err
 	}
-	w.doubtedUpTo.Store(base[0].Number) // an index may be left from an earlier database
 	return w.commitBlocks(nil, 0, []block{baseBlock(base[0])}, 0, at)
 }
 

@@ -1,6 +1,7 @@
 package watch
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -25,33 +26,64 @@ func (w *Watcher) Watch(ctx context.Context, contracts ...model.Address) error {
 	const op = "chain/watch.Watch"
 	w.Wake()
 	w.demand.note(time.Now(), contracts) // the subscription connects while the first viewer is decided
-	if len(w.unwatched(contracts)) == 0 {
-		return nil
+
+	var lastErr error
+	for len(w.unwatched(contracts)) > 0 {
+		done := make(chan error, 1)
+		select {
+		case w.additions <- addition{contracts, done}:
+		case <-ctx.Done():
+		}
+		select {
+		case lastErr = <-done:
+		case <-ctx.Done():
+			return fault.As(op, fault.Stale, cmp.Or(lastErr, ctx.Err()))
+		}
+
+		isFull := fault.KindOf(lastErr) == fault.TooMany && !rpc.IsRefused(lastErr)
+		if lastErr == nil || isFull {
+			return fault.Wrap(op, lastErr)
+		}
+		select {
+		case <-time.After(watchPause):
+		case <-ctx.Done():
+			return fault.As(op, fault.Stale, lastErr)
+		}
 	}
-	select {
-	case w.watchSlot <- struct{}{}:
-		defer func() { <-w.watchSlot }()
-	case <-ctx.Done():
-		return fault.As(op, fault.Stale, ctx.Err())
+	return nil
+}
+
+// addition is one attempt of Watch.
+type addition struct {
+	contracts []model.Address
+	done      chan<- error // has room for the result
+}
+
+// addContracts makes the attempts of Watch until ctx ends. An attempt outlasts its caller, because a provider with
+// short ranges and a rate limit takes longer than a decision may.
+func (w *Watcher) addContracts(ctx context.Context) {
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case a := <-w.additions:
+			a.done <- w.add(ctx, a.contracts)
+		}
 	}
+}
+
+func (w *Watcher) add(ctx context.Context, contracts []model.Address) error {
+	w.watchSlot <- struct{}{}
+	defer func() { <-w.watchSlot }()
+
 	missing := w.unwatched(contracts)
 	if len(missing) == 0 {
 		return nil
 	}
 	if err := w.addToFilter(missing); err != nil {
-		return fault.Wrap(op, err)
+		return err
 	}
-	for {
-		err := w.readWindowLogs(ctx, missing)
-		if err == nil {
-			return nil
-		}
-		select {
-		case <-ctx.Done():
-			return fault.As(op, fault.Stale, err)
-		case <-time.After(watchPause):
-		}
-	}
+	return w.readWindowLogs(ctx, missing)
 }
 
 // unwatched picks the contracts that Watch has yet to add.
@@ -70,6 +102,11 @@ func (w *Watcher) unwatched(contracts []model.Address) []model.Address {
 func (w *Watcher) addToFilter(contracts []model.Address) error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+
+	contracts = slices.DeleteFunc(slices.Clone(contracts), func(c model.Address) bool { return w.contracts[c] }) // by an earlier attempt
+	if len(contracts) == 0 {
+		return nil
+	}
 	if len(w.contracts)+len(contracts) > maxContracts {
 		return fault.New("chain/watch.addToFilter", fault.TooMany, "%s: %d contracts are watched, %d more requested, limit %d", w.chain, len(w.contracts), len(contracts), maxContracts)
 	}
@@ -100,6 +137,12 @@ func (w *Watcher) readWindowLogs(ctx context.Context, contracts []model.Address)
 	if len(window) == 0 {
 		return fault.New("chain/watch.readWindowLogs", fault.Stale, "%s: head not known yet", w.chain)
 	}
+
+	// A provider that hangs must not hold up the attempt at the next one.
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	defer context.AfterFunc(*w.connection.Load(), cancel)()
+
 	logs, err := w.logsOf(ctx, n, window, rpc.Filter{Contracts: contracts, Topics: events.Topics()})
 	if err != nil {
 		return err

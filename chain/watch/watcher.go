@@ -68,10 +68,12 @@ type Watcher struct {
 	received *lru.Cache[receivedKey, receivedTokens] // safe for concurrent use
 	logCache *lru.Cache[model.Hash, cachedLogs]      // safe for concurrent use
 	seed     Seed                                    // may be nil
+	seedTip  func() model.Hash                       // may be nil
 
-	node  atomic.Pointer[Node] // the provider in use, nil while there is none
-	state atomic.Pointer[state]
-	ready atomic.Pointer[map[model.Address]bool] // contracts whose events the whole window has; copied on write
+	node       atomic.Pointer[Node]            // the provider in use, nil while there is none
+	connection atomic.Pointer[context.Context] // ends when that provider is given up
+	state      atomic.Pointer[state]
+	ready      atomic.Pointer[map[model.Address]bool] // contracts whose events the whole window has; copied on write
 
 	linked     atomic.Pointer[[]*Watcher] // of other chains; see Link
 	lateEvents atomic.Uint64              // how often a second read of logs found changes that the first had missed
@@ -81,14 +83,13 @@ type Watcher struct {
 
 	shared  atomic.Pointer[[]model.Address] // see ShareGaps
 	lastGap atomic.Pointer[cachedGap]
-	// doubtedUpTo is the block up to which a seed may be wrong: a window above the last reorg, late event or restart.
-	doubtedUpTo atomic.Uint64
-	doubtedAt   atomic.Pointer[time.Time] // when that happened; nil for never
+	reorgAt atomic.Pointer[time.Time] // when blocks were last undone or given up; nil for never
 
 	transfers chan []model.OwnershipChange // see Announced
 	demand    *demand
 
-	watchSlot chan struct{} // held by the Watch call that reads past blocks
+	watchSlot chan struct{} // held while contracts are added or dropped
+	additions chan addition
 
 	mu          sync.Mutex // guards canonical, contracts, version, headChanged and every commit
 	canonical   canonical
@@ -145,10 +146,10 @@ func New(cfg Config, db *kv.DB, log *zap.Logger, m *Metrics) (*Watcher, error) {
 	w := &Watcher{cfg: cfg, expected: expects, reader: r, received: tokens, logCache: kept, chain: cfg.Chain, store: s, log: log.Named("watch").With(zap.Uint64("chain", uint64(cfg.Chain.ID))),
 		metrics: m, tracer: otel.Tracer("streamgate/chain/watch"), wake: make(chan struct{}, 1), watchSlot: make(chan struct{}, 1), headChanged: make(chan struct{}),
 		transfers: make(chan []model.OwnershipChange, maxAnnouncedBatches),
+		additions: make(chan addition),
 		demand:    newDemand(cmp.Or(cfg.Linger, defaultLinger), cfg.Chain.MaxLogRate),
 		canonical: canonical{blocks: blocks, window: cfg.Chain.Window}, contracts: map[model.Address]bool{}, version: 1, spanBlocks: firstSpan}
 	w.Wake()
-	w.noteDoubt()
 	for _, c := range contracts {
 		w.contracts[c] = true
 	}

@@ -67,8 +67,13 @@ func printProjection(w io.Writer, r chainRow) {
 	for _, host := range slices.Sorted(maps.Keys(calls)) {
 		each = append(each, fmt.Sprintf("%s to %s", roughCount(calls[host]), host))
 	}
-	if len(each) > 0 {
-		fmt.Fprintf(w, "Calls a month, at the rate of the last %s: about %s\n", paystatus.Rough(shortest), strings.Join(each, ", "))
+	if len(each) == 0 {
+		return
+	}
+
+	fmt.Fprintf(w, "Calls a month, at the rate of the last %s: about %s\n", paystatus.Rough(shortest), strings.Join(each, ", "))
+	if shortest < 24*time.Hour {
+		fmt.Fprintln(w, "This may still change a lot: it is measured over less than a day.")
 	}
 }
 

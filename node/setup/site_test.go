@@ -5,9 +5,12 @@ import (
 	"path/filepath"
 	"slices"
 	"testing"
+	"time"
 
+	"github.com/streamgate/streamgate/cluster/admission"
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/conf"
+	"github.com/streamgate/streamgate/internal/model"
 )
 
 func must(t *testing.T, err error) {
@@ -42,6 +45,18 @@ func TestSiteHasBothNamesOnPort443(t *testing.T) {
 		"rtmps://studio.films.example.org:1936/live", "8453 0.01", "137 50"}
 	if !slices.Equal(got, want) {
 		t.Errorf("got  %q\nwant %q", got, want)
+	}
+}
+
+func TestChainsRestOnASiteAndOnTheWatchersThatJoinIt(t *testing.T) {
+	f, site := planSite(t, "")
+	welcome := &admission.Welcome{Name: "watcher-2", Region: "eu", Roles: []model.Role{model.WatcherRole}, Address: "127.0.0.1",
+		PublicURL: "https://localhost:20000", Chains: "chains: [{id: 8453, rpc: [https://a.example]}]", ChainRest: site.Node.ChainRest}
+	bundle := admission.Bundle{Seeds: []string{"127.0.0.1:7946"}, Origins: []string{"127.0.0.1:7948"}, Welcome: welcome}
+
+	joined, err := f.joinedConfig(bundle, cli.JoinOptions{}, portsFrom(20000))
+	if err != nil || joined.Node.ChainRest != time.Minute {
+		t.Errorf("node.chain_rest is %v: %v", joined.Node.ChainRest, err)
 	}
 }
 

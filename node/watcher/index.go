@@ -32,6 +32,7 @@ func indexHolders(b *node.Base, parts *node.Parts, watchers []*watch.Watcher) (*
 			return nil, err
 		}
 		w.SeedReceivedTokens(x.ReceivedTokens)
+		w.SetSeedTip(x.Tip)
 		all = append(all, x)
 		parts.AddService("index of "+c.String(), survive(x.Run, func(err error) {
 			b.Log.Error("index stopped: delete the folder index and restart the node to rebuild it", zap.Stringer("chain", c), zap.Error(err))

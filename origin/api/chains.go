@@ -28,10 +28,11 @@ func (r ChainReport) Chain(id model.ChainID, name string) Chain {
 			continue
 		}
 		row.Watched, row.Nodes = true, append(row.Nodes, w.Name)
-		for _, s := range r.Statuses[w.Name] {
-			if s.Chain == id {
-				row.add(w.Name, s)
-			}
+
+		// A node that is also an edge reports the chain twice. Only its watcher has providers.
+		views := slices.DeleteFunc(slices.Clone(r.Statuses[w.Name]), func(s model.ChainStatus) bool { return s.Chain != id })
+		if len(views) > 0 {
+			row.add(w.Name, slices.MaxFunc(views, func(a, b model.ChainStatus) int { return len(a.Providers) - len(b.Providers) }))
 		}
 	}
 	for _, w := range r.Away {

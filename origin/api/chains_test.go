@@ -61,3 +61,13 @@ func TestContractsAreListedWithTheVideosThatTheyGate(t *testing.T) {
 		t.Errorf("contracts %+v", got)
 	}
 }
+
+func TestANodeThatIsEdgeAndWatcherIsListedOnce(t *testing.T) {
+	asEdge, asWatcher := model.ChainStatus{Chain: 1, Resting: true}, model.ChainStatus{Chain: 1, Providers: []model.ProviderStatus{{Host: "a"}}}
+	report := api.ChainReport{Watchers: []model.Node{{Name: "n", Chains: []model.ChainID{1}}},
+		Statuses: map[model.NodeName][]model.ChainStatus{"n": {asEdge, asWatcher}}}
+
+	if row := report.Chain(1, "Ethereum"); len(row.Watchers) != 1 || len(row.Watchers[0].Providers) != 1 || row.Resting {
+		t.Errorf("%+v", row)
+	}
+}

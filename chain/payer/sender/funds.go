@@ -95,6 +95,7 @@ func (s *Sender) noteRead(err error) {
 	s.readProblem = fault.Public(err)
 	if s.failingSince.IsZero() {
 		s.failingSince = time.Now()
+		s.cfg.Wake() // so that the checks find a dead provider now, and pause sales
 	}
 }
 

@@ -32,9 +32,10 @@ type Config struct {
 	Signer    operator.Signer
 	// Poll is how often the head is read while a payment is pending; 0 for a quarter of the block time.
 	Poll time.Duration
-	// Paying is called again and again while a transaction is pending. It must not block, and may be nil.
-	Paying func()
-	Log    *zap.Logger
+	// Wake keeps the chain's watchers from resting. It is called while a transaction is pending, and when providers begin
+	// to fail. It must not block, and may be nil.
+	Wake func()
+	Log  *zap.Logger
 }
 
 // Sender sends the transactions of one key on one chain. Call Run once; the other methods are safe for concurrent
@@ -79,6 +80,9 @@ func New(cfg Config) *Sender {
 	if cfg.Poll == 0 {
 		cfg.Poll = min(max(cfg.Chain.BlockTime/4, minPoll), maxPoll)
 	}
+	if cfg.Wake == nil {
+		cfg.Wake = func() {}
+	}
 	cfg.Log = cfg.Log.Named("sender").With(zap.Uint64("chain", uint64(cfg.Chain.ID)))
 	return &Sender{cfg: cfg, account: common.Address(cfg.Signer.Address()), fullInRound: -1,
 		wake: make(chan struct{}, 1), stopped: make(chan struct{})}
@@ -91,8 +95,8 @@ func (s *Sender) Run(ctx context.Context, fillerLog func() model.PaymentLog) err
 	s.fillerLog = fillerLog
 	for ctx.Err() == nil {
 		s.adoptResumed()
-		if s.cfg.Paying != nil && s.hasPending() {
-			s.cfg.Paying()
+		if s.hasPending() {
+			s.cfg.Wake()
 		}
 		if !s.nextPoll().After(time.Now()) && !s.skipsPollAtRest(ctx) {
 			s.logFailure(ctx, s.poll(ctx))

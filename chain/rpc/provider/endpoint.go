@@ -19,6 +19,7 @@ type endpoint struct {
 	provider chains.Provider
 	chain    chains.Chain
 	metrics  *Metrics
+	all      func() []*endpoint // of its pool
 
 	removed     atomic.Bool   // by Pool.Replace
 	paymentTurn chan struct{} // held by the payment's call that is admitted next

@@ -31,7 +31,7 @@ func (p *Proxy) one(raw []byte, f Fault) []byte {
 	switch {
 	case f.Busy:
 		return c.refuse(-32005, "daily request count exceeded, request rate limited")
-	case p.overRate():
+	case !f.WholeBatches && p.overRate(1):
 		return c.refuse(-32005, "rate limit exceeded")
 	case f.Pruned && state:
 		return c.refuse(-32000, "missing trie node: history has been pruned")

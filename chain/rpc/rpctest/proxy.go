@@ -48,6 +48,7 @@ type Fault struct {
 	LogRange uint64 // refuses ranges of more blocks, with an unknown error; 0 for no limit
 
 	PerSecond    float64       // refuses calls above this rate, with bursts of a second's calls; 0 for no limit
+	WholeBatches bool          // PerSecond refuses a whole request, with HTTP 429
 	Lag          Lag           // like Mixed, but also for nonces, estimates and receipts
 	LateReceipts uint64        // has no receipts for that many of the newest blocks
 	ExtraGas     uint64        // is added to estimates, as on Arbitrum while L1 is expensive
@@ -141,13 +142,13 @@ func (p *Proxy) Saw(text string) int {
 	return n
 }
 
-// overRate counts a call, and reports whether it exceeds Fault.PerSecond.
-func (p *Proxy) overRate() bool {
+// overRate counts calls, and reports whether they exceed Fault.PerSecond.
+func (p *Proxy) overRate(calls int) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	over := p.fault.PerSecond > 0 && !p.limiter.Allow()
+	over := p.fault.PerSecond > 0 && !p.limiter.AllowN(time.Now(), calls)
 	if over {
-		p.refused++
+		p.refused += calls
 	}
 	return over
 }
@@ -208,7 +209,7 @@ func (p *Proxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	w.Header().Set("Content-Type", "application/json")
 	switch {
-	case f.Limited:
+	case f.Limited || (f.WholeBatches && p.overRate(bytes.Count(body, []byte(`"method"`)))):
 		http.Error(w, "slow down", http.StatusTooManyRequests)
 		return
 	case f.Unpaid:

@@ -57,6 +57,10 @@ func BenchmarkIdle(b *testing.B) {
 
 	time.Sleep(2 * conf.UsualChainRest)
 	countCalls(runs, *idleFor, func(r *idleRun) *callRate { return &r.idle })
+	for i, p := range providers {
+		p.fault.LogRange = 0 // with short ranges at this distance, release 0.5 admits no member
+		runs[2*i].setFault(p.fault)
+	}
 	measureWakings(runs)
 	for _, r := range runs {
 		session, _ := r.decision()

@@ -113,6 +113,7 @@ func (e *eye) build(ctx context.Context, c chains.Chain, w *world) error {
 		return err
 	}
 	e.watcher.SeedReceivedTokens(e.index.ReceivedTokens)
+	e.watcher.SetSeedTip(e.index.Tip)
 	for _, run := range []func(context.Context) error{e.watcher.Run, e.keeper.Run, e.index.Run} {
 		e.running.Go(func() { _ = run(ctx) })
 	}

@@ -147,6 +147,14 @@ step('a site that sells is ok only after a test email and a backup', async () =>
   await assertAllAgree();
 });
 
+step('a chain that rests is ok, and its calls are projected', async () => {
+  await studio.page.getByText('so it is resting').waitFor({ timeout: promised });
+  await studio.page.getByText(/^About [\d,]+ calls a month to /).waitFor();
+  assert.match(await server.run('streamgate chain status'), /\(resting\).*Calls a month/s);
+  await studio.review('status-resting');
+  await assertAllAgree();
+});
+
 step('the provider’s key expires', async (t) => {
   toldSoFar = await eventually('the incident of the empty account is over, if it had one', async () => {
     const [failed, recovered, alerts, resolutions] = await countAlerts();

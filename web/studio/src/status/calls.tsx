@@ -35,8 +35,8 @@ export function ProviderCalls(): JSX.Element | null {
         <p class="note up1">
           {t('Compare these with your plan at the provider. If it runs out, holders of passes cannot watch.')}{' '}
           {isEarly
-            ? t('They are measured over less than a day, so they may still change a lot.')
-            : t('They are measured over the last week, or since the server started.')}
+            ? t('The figures are measured over less than a day, so they may still change a lot.')
+            : t('The figures are measured over the last week, or since the server started.')}
         </p>
       </div>
       {chains.map((c) => (
