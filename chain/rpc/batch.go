@@ -89,6 +89,7 @@ func (c *Client) batchWithin(ctx context.Context, timeout time.Duration, elems [
 			c.limits.batchAccepted(n)
 			rest, refusals, retries = rest[n:], 0, 0
 		case isWaitedOut(err):
+			left = toRepeat(rest[:n], left)
 			if len(left) < n {
 				retries = 0
 			}

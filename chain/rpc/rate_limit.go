@@ -3,7 +3,10 @@ package rpc
 import (
 	"context"
 	"errors"
+	"slices"
 	"time"
+
+	gethrpc "github.com/ethereum/go-ethereum/rpc"
 )
 
 const (
@@ -39,6 +42,16 @@ func isRateLimit(method string, err error) bool {
 func (c *Client) waitsOut(method string, err error, retries int) bool {
 	meter, ok := c.meter.(PatientMeter)
 	return ok && retries < maxRateRetries && isRateLimit(method, err) && meter.WaitsOut(err)
+}
+
+// toRepeat returns the calls of a request to make again. The header that follows log queries shows that their node does
+// not lag, so it counts only in the same request.
+func toRepeat(sent, refused []*gethrpc.BatchElem) []*gethrpc.BatchElem {
+	header := slices.IndexFunc(sent, func(e *gethrpc.BatchElem) bool { return e.Method != "eth_getLogs" })
+	if header > 0 && slices.ContainsFunc(sent[:header+1], func(e *gethrpc.BatchElem) bool { return slices.Contains(refused, e) }) {
+		return sent
+	}
+	return refused
 }
 
 // awaitRate waits until the provider probably allows so many calls; false if ctx ends first.

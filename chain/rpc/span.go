@@ -11,8 +11,8 @@ import (
 )
 
 const (
-	// RangesPerRequest bounds the log queries of one request. Free plans allow about 15 calls a second.
-	RangesPerRequest = 10
+	// RangesPerRequest bounds the log queries of one request. With their header, they fit the bursts of free plans.
+	RangesPerRequest = initialBatch - 1
 	// maxSpanLogs bounds the logs of a span, at about what one response can hold.
 	maxSpanLogs = 120_000
 	// maxRangeRefusals is how often the provider may refuse a range before the span fails.

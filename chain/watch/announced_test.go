@@ -6,6 +6,7 @@ import (
 
 	"github.com/streamgate/streamgate/chain/watch"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // next waits for the journal's next entry.
@@ -36,7 +37,7 @@ func TestAnnouncedBlockIsAppliedAtOnceAndUndoneIfItIsNotTheHead(t *testing.T) {
 	defer r.close()
 	r.settle()
 	r.watch(contract)
-	r.settle()
+	wait.Until(t, "the watcher has subscribed", r.fake.hasFollower)
 	old, j := r.fake.head().Header, r.watcher.Journal()
 	r.fake.insist(&old)
 	r.fake.mine(move{token{contract, 1}, addr(1)})
@@ -62,7 +63,7 @@ func TestAnnouncedBlockOfAnotherBranchIsNotApplied(t *testing.T) {
 	defer r.close()
 	r.settle()
 	r.watch(contract)
-	r.settle()
+	wait.Until(t, "the watcher has subscribed", r.fake.hasFollower)
 	r.fake.mine()
 	r.settle()
 	old := r.fake.head().Header

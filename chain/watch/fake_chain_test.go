@@ -112,6 +112,12 @@ func (f *fakeChain) insist(on *rpc.Header) {
 	f.insists = on
 }
 
+func (f *fakeChain) hasFollower() bool {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return len(f.follower) > 0
+}
+
 func (f *fakeChain) ring() {
 	f.mu.Lock()
 	fs, head := slices.Collect(maps.Values(f.follower)), f.blocks[f.canonical[len(f.canonical)-1]].Header

@@ -13,7 +13,7 @@ const (
 	// maxSettle bounds how long a resting watcher lets a head age before it reads the logs.
 	maxSettle = 4 * time.Second
 	// restingRanges is how many ranges may pile up between two polls. Waking then takes one request for logs.
-	restingRanges = rpc.RangesPerRequest - 2
+	restingRanges = rpc.RangesPerRequest - 1
 )
 
 // followSlowly follows a chain that nobody needs, without subscriptions. It returns nil when somebody does, or ctx ends.
