@@ -63,9 +63,6 @@ type newestAwaiter interface {
 	AwaitNewest(ctx context.Context) uint64
 }
 
-// othersWait is how long a waking watcher waits for the heads of other providers.
-const othersWait = time.Second
-
 // checkAfterRest returns an error if the provider got stuck since the last poll of a resting chain. Its head may have
 // moved all the same, so this goes by the head's timestamp.
 func (w *Watcher) checkAfterRest(ctx context.Context, n Node) error {
@@ -76,7 +73,8 @@ func (w *Watcher) checkAfterRest(ctx context.Context, n Node) error {
 		return nil
 	}
 
-	waiting, cancel := context.WithTimeout(ctx, othersWait)
+	// A provider that is not in use may need a new connection first. Giving up early would admit a seller.
+	waiting, cancel := context.WithTimeout(ctx, w.chain.CallTimeout)
 	defer cancel()
 	newest := others.AwaitNewest(waiting)
 	if newest <= tip.Number {

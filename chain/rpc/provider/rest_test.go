@@ -101,12 +101,18 @@ func TestAWakingWatcherLeavesAProviderThatGotStuckDuringTheRest(t *testing.T) {
 	h.expectAllowed(h.alice.Address(), true)
 	wait.Until(t, "the watcher rests", h.watcher.Resting)
 
+	inUse := h.onlyConnected()
+	h.proxies[1-inUse].Set(rpctest.Fault{Delay: 1100 * time.Millisecond})
 	stuckAt := h.chain.Head()
-	h.proxies[h.onlyConnected()].Set(rpctest.Fault{StuckAt: stuckAt.Number, NoSockets: true})
+	h.proxies[inUse].Set(rpctest.Fault{StuckAt: stuckAt.Number, NoSockets: true})
 	h.sellPass()
 
-	// An awake watcher would trust this head for 11 s.
-	wait.Until(t, "the head is 6 s old", func() bool { return h.watcher.Now().Sub(stuckAt.Time) > 6*time.Second })
+	// A head looks old after a quarter of the time for which it may stall. An awake watcher trusts it for three quarters.
+	wait.Until(t, "the head looks old", func() bool {
+		hasHead := h.watcher.View().Head.Number >= stuckAt.Number
+		blockTime, _ := h.watcher.Pace()
+		return hasHead && h.watcher.Now().Sub(stuckAt.Time) > h.watcher.Chain().Paced(blockTime).Stuck/4
+	})
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	if v, err := h.decider.Decide(ctx, h.gate(), h.alice.Address(), nil); err != nil || v.Allowed {
