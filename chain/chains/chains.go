@@ -86,7 +86,7 @@ type Chain struct {
 	Poll time.Duration
 	// Stuck is how long the head may stall before the chain counts as not visible.
 	Stuck time.Duration
-	// Rest is how long nobody must need the chain before it rests, and how often its head is then read; 0 for never.
+	// Rest is how long the chain must be unused before it rests, and how often its head is then read; 0 for never.
 	Rest time.Duration
 	// Providers are in order of preference. Empty for a chain that this node does not watch.
 	Providers []Provider

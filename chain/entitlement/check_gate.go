@@ -149,9 +149,15 @@ func freshHead(ctx context.Context, w *watch.Watcher, staleness time.Duration) (
 	for begun := time.Now(); ; {
 		changed := w.HeadChanged()
 		v := w.View()
-		if took := time.Since(begun); v != nil && !v.Resting && (v.Age < took || took > headWait && v.Age <= staleness) {
-			return v.Head, nil
+		if v != nil && !v.Resting {
+			took := time.Since(begun)
+			isNew := v.Age < took
+			isRecentEnough := took > headWait && v.Age <= staleness
+			if isNew || isRecentEnough {
+				return v.Head, nil
+			}
 		}
+
 		w.CheckHead()
 		select {
 		case <-changed:

@@ -18,7 +18,7 @@ type cachedGap struct {
 	cachedLogs
 }
 
-// ShareGaps sets the contracts that LogsBetween will be asked about. Do not change the list.
+// ShareGaps adds contracts to the queries for gaps, so that LogsBetween needs no call for them. Do not change the list.
 func (w *Watcher) ShareGaps(contracts []model.Address) { w.shared.Store(&contracts) }
 
 // withShared adds the contracts of ShareGaps to a filter.

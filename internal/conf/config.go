@@ -55,7 +55,7 @@ type Node struct {
 	// IndexBytes is the approximate maximum size of the holder index of each chain that this
 	// node watches. 0 for the default.
 	IndexBytes int64 `yaml:"index_bytes" env:"INDEX_BYTES"`
-	// ChainRest is how long nobody must need a chain before it rests, and how often its head is then read; 0 for never.
+	// ChainRest is how long a chain must be unused before it rests, and how often its head is then read; 0 for never.
 	// It is omitted while unset, because older releases reject it.
 	ChainRest time.Duration `yaml:"chain_rest,omitempty" env:"CHAIN_REST"`
 }
