@@ -117,7 +117,7 @@ func newBase(ctx context.Context, c conf.Config, log *zap.Logger, version string
 	if err := b.startTracing(ctx, &parts); err != nil {
 		return nil, parts, err
 	}
-	steps := []func(*Parts) error{b.watchMachine, b.openTrust, b.openAuthorities, b.askOrigins, b.loadNodeCertificate, b.certifyRoles}
+	steps := []func(*Parts) error{b.watchMachine, b.openTrust, b.openAuthorities, b.mendCertificates, b.askOrigins, b.loadNodeCertificate, b.certifyRoles}
 	if !model.OnlyTranscodes(c.Roles) {
 		steps = append(steps, b.openTrial, b.openSecrets, b.openData, b.readChains, b.join, b.steer, b.shareSite)
 	}

@@ -13,6 +13,7 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/actors/admin/challenge"
+	"github.com/streamgate/streamgate/cluster/admission"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
@@ -87,7 +88,7 @@ func (b *Base) PublicTLS(p *Parts, name string, pair conf.KeyPair) (*tls.Config,
 // localCertificate returns the certificate that `cluster init` or `join` made for an origin, if origin.tls names another.
 // With it, commands on this machine keep reaching https://localhost.
 func localCertificate(c *conf.Config) (tlsutil.Files, bool) {
-	file := filepath.Join(filepath.Dir(c.Cluster.TLS.CA), "public.pem")
+	file := admission.PublicFile(c)
 	return tlsutil.Files{Cert: file, Key: file}, c.ServesCreators() && c.Origin.TLS.Cert != file
 }
 

@@ -9,7 +9,7 @@
 //	invitations.go  codes that work once              code.go    the text that people paste
 //	registry.go     who was admitted                  sync.go    copies it to the other origins
 //	hosts.go        which public names a node gets    endpoint.go connections without a certificate
-//	autoscaled.go   edges that come and go
+//	autoscaled.go   edges that come and go      reissue.go how an origin mends its own certificates
 //
 // actors/admin/trust removes nodes.
 package admission

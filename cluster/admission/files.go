@@ -8,6 +8,7 @@ import (
 	"crypto/x509"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/fault"
@@ -32,15 +33,24 @@ func requestFor(f tlsutil.Files) (pending, error) {
 		}
 		return newPending(f, key)
 	}
-	pair, err := readPair(f)
+
+	key, err := keyOf(f)
 	if err != nil {
 		return pending{}, err
 	}
+	return newPending(f, key)
+}
+
+func keyOf(f tlsutil.Files) (crypto.Signer, error) {
+	pair, err := readPair(f)
+	if err != nil {
+		return nil, err
+	}
 	key, ok := pair.PrivateKey.(crypto.Signer)
 	if !ok {
-		return pending{}, fault.New("cluster/admission.requestFor", fault.Unsupported, "the key in %q cannot sign", f.Key)
+		return nil, fault.New("cluster/admission.keyOf", fault.Unsupported, "the key in %q cannot sign", f.Key)
 	}
-	return newPending(f, key)
+	return key, nil
 }
 
 func newPending(f tlsutil.Files, key crypto.Signer) (pending, error) {
@@ -75,6 +85,23 @@ func readPair(f tlsutil.Files) (tls.Certificate, error) {
 	}
 	pair, err := tls.X509KeyPair(cert, key)
 	return pair, fault.As(op, fault.Invalid, err)
+}
+
+// firstCertificate reads a certificate without its key; nil if the file has none.
+func firstCertificate(path string) *x509.Certificate {
+	raw, _ := textfile.ReadFile(path) // what cannot be read has none
+	all, err := tlsutil.SplitPEM(raw)
+	if err != nil {
+		return nil
+	}
+	return all[0]
+}
+
+// isSignedBy reports whether one of the CAs in a file has signed a certificate.
+func isSignedBy(leaf *x509.Certificate, caFile string) bool {
+	raw, _ := textfile.ReadFile(caFile) // what cannot be read has none
+	cas, err := tlsutil.SplitPEM(raw)
+	return err == nil && slices.ContainsFunc(cas, func(ca *x509.Certificate) bool { return leaf.CheckSignatureFrom(ca) == nil })
 }
 
 // replace writes a file if its content changes, and reports whether it did.

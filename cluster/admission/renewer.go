@@ -152,15 +152,7 @@ func (k *Renewer) files() []tlsutil.Files {
 // ours reports whether one of the cluster's CAs signed a certificate.
 func (k *Renewer) ours(f tlsutil.Files) bool {
 	pair, err := readPair(f)
-	if err != nil {
-		return false
-	}
-	raw, err := os.ReadFile(k.Node.CA)
-	if err != nil {
-		return false
-	}
-	cas, err := tlsutil.SplitPEM(raw)
-	return err == nil && slices.ContainsFunc(cas, func(ca *x509.Certificate) bool { return pair.Leaf.CheckSignatureFrom(ca) == nil })
+	return err == nil && isSignedBy(pair.Leaf, k.Node.CA)
 }
 
 // Follows reports whether a CA signed all of this node's certificates, and the listeners use them.

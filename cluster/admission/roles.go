@@ -12,7 +12,6 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
-	"github.com/streamgate/streamgate/internal/textfile"
 )
 
 // MissingRoles are the roles of a node's configuration that its certificate lacks. Other nodes reject all answers of
@@ -65,22 +64,10 @@ func (m *MissingRoles) WorksAlone() bool {
 }
 
 // CanSign reports whether the node is an origin or a standby with the CA's key.
-func (m *MissingRoles) CanSign() bool {
-	return m.conf.ServesCreators() && m.conf.Cluster.CAKey != ""
-}
+func (m *MissingRoles) CanSign() bool { return canSign(m.conf) }
 
 // Issuer reads the CA with which Sign signs.
-func (m *MissingRoles) Issuer() (*tlsutil.Issuer, error) {
-	cas, err := textfile.ReadFile(m.conf.Cluster.TLS.CA)
-	if err != nil {
-		return nil, fault.As("cluster.tls.ca", fault.Invalid, err)
-	}
-	key, err := textfile.ReadFile(m.conf.Cluster.CAKey)
-	if err != nil {
-		return nil, fault.As("cluster.ca_key_file", fault.Invalid, err)
-	}
-	return tlsutil.LoadIssuer(cas, key)
-}
+func (m *MissingRoles) Issuer() (*tlsutil.Issuer, error) { return issuerOf(m.conf) }
 
 // Sign atomically replaces the node's certificate by one that also has the missing roles. It keeps the key, by which
 // the registry knows the node, and the time of admission, so that a removed node stays removed.

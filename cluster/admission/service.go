@@ -124,7 +124,8 @@ func NewService(cfg Config, s Store, c Cluster) (*Service, error) {
 // registerSelf notes this origin, so that the others and new nodes know its addresses.
 func (s *Service) registerSelf() error {
 	leaf, now := s.Certs.Current().Leaf, s.Self
-	if was, ok := s.registry.Node(now.Name); ok && !s.removed(was) {
+	was, ok := s.registry.Node(now.Name)
+	if ok && !s.removed(was) {
 		now.Claimed, now.Term, now.InvitedBy = was.Claimed, was.Term, was.InvitedBy
 	} else if ok {
 		now.Term = was.Term + 1
@@ -133,7 +134,7 @@ func (s *Service) registerSelf() error {
 		now.Claimed = Claim{At: tlsutil.Admitted(leaf).UnixMilli(), Key: keyID(leaf)}
 	}
 	now.ExpiresAt = leaf.NotAfter.UnixMilli()
-	now.IssuedAt = time.Now().UnixMilli() // newer than the record that the others have
+	now.IssuedAt = max(time.Now().UnixMilli(), was.IssuedAt+1) // newer than any record, even one from a clock that was ahead
 	in := Records{Nodes: []Node{now}}
 	if known := s.registry.All(); s.Chains != "" && known.Chains != s.Chains {
 		in.Chains, in.ChainsSetAt = s.Chains, chainsDate(known.ChainsSetAt, s.Watches)
@@ -176,17 +177,7 @@ func (s *Service) removedSince(name model.NodeName, c Claim) bool {
 	return !at.IsZero() && c.At <= at.UnixMilli()
 }
 
-func (s *Service) issuer() (*tlsutil.Issuer, error) {
-	cas, err := textfile.ReadFile(s.Files.CA)
-	if err != nil {
-		return nil, fault.As("cluster.tls.ca", fault.Invalid, err)
-	}
-	key, err := textfile.ReadFile(s.Files.CAKey)
-	if err != nil {
-		return nil, fault.As("cluster.ca_key_file", fault.Invalid, err)
-	}
-	return tlsutil.LoadIssuer(cas, key)
-}
+func (s *Service) issuer() (*tlsutil.Issuer, error) { return loadIssuer(s.Files.CA, s.Files.CAKey) }
 
 // keyID identifies the key of a certificate.
 func keyID(c *x509.Certificate) string { return hashKey(c.RawSubjectPublicKeyInfo) }

@@ -12,19 +12,20 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/acme"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
 )
 
 // checkPublicCertificate checks the certificate that a public listener would use now.
 func checkPublicCertificate(what string, c conf.Config, files conf.KeyPair) cli.Finding {
 	if c.ACME.Directory == "" {
-		return checkCertificate(what, files.Cert, files.Key, "")
+		return checkOwnCertificate(what, c, tlsutil.Files{Cert: files.Cert, Key: files.Key})
 	}
 	issued := acme.CertificateFile(acme.Folder(c.Node.DataDir))
 	if _, err := os.Stat(issued); err == nil {
 		return checkCertificate(what, issued, issued, "")
 	}
 	if files != (conf.KeyPair{}) {
-		return checkCertificate(what, files.Cert, files.Key, "")
+		return checkOwnCertificate(what, c, tlsutil.Files{Cert: files.Cert, Key: files.Key})
 	}
 	return good(what, "none yet; the node orders one when it runs")
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/net/tcptune"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
 )
 
 // answerWithin bounds each question to a program, a name server or a chain.
@@ -29,9 +30,9 @@ func Check(ctx context.Context, c conf.Config) []cli.Finding {
 
 	c, unread := studio.Effective(c)
 	out := []cli.Finding{
-		checkLog(c), checkDataFolder(c.Node), checkClock(c.Cluster.TLS),
+		checkLog(c), checkDataFolder(c.Node), checkClock(c),
 		checkSecret("gossip key", c.Cluster.GossipKey), checkSecret("cluster secret", c.Cluster.Secret),
-		checkCertificate("node certificate", c.Cluster.TLS.Cert, c.Cluster.TLS.Key, c.Cluster.TLS.CA),
+		checkOwnCertificate("node certificate", c, tlsutil.Files(c.Cluster.TLS)),
 		checkPort("gossip port", c.Cluster.GossipAddr, true), checkAdvertisedAddress(ctx, c.Cluster),
 		checkPort("actor port", c.Cluster.ActorAddr, false), checkPort("admin port", c.Admin.Addr, false),
 	}
@@ -102,7 +103,7 @@ func checkStudioSetup(c conf.Config, unread error) []cli.Finding {
 
 // checkOutside checks a node that only connects to the origins.
 func checkOutside(ctx context.Context, c conf.Config) []cli.Finding {
-	out := []cli.Finding{checkLog(c), checkDataFolder(c.Node), checkClock(c.Cluster.TLS),
+	out := []cli.Finding{checkLog(c), checkDataFolder(c.Node), checkClock(c),
 		checkCertificate("node certificate", c.Cluster.TLS.Cert, c.Cluster.TLS.Key, c.Cluster.TLS.CA), checkPort("admin port", c.Admin.Addr, false)}
 	out = append(out, checkNodeRoles(c)...)
 	out = append(out, checkBBR(tcptune.Probe()))

@@ -9,6 +9,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"github.com/streamgate/streamgate/cluster/admission"
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/obs"
@@ -73,9 +74,11 @@ func judgeSpace(what string, n conf.Node, free int64) cli.Finding {
 
 // checkClock compares the clock with the node's certificate, and asks the kernel whether it is synchronised. Gates do
 // not depend on it, but certificates and logins do.
-func checkClock(node conf.TLS) cli.Finding {
-	_, err := tlsutil.Load(tlsutil.Files{Cert: node.Cert, Key: node.Key, CA: node.CA})
-	if early, is := errors.AsType[*tlsutil.NotYetValidError](err); is {
+func checkClock(c conf.Config) cli.Finding {
+	node := tlsutil.Files(c.Cluster.TLS)
+	_, err := tlsutil.Load(node)
+	// A node that has signed its own certificate may have done so while the clock was ahead.
+	if early, is := errors.AsType[*tlsutil.NotYetValidError](err); is && admission.FindUnusable(&c, node) == nil {
 		return bad("clock", fixClock, "this machine's clock is probably wrong: the node certificate begins only in %v", early.Begins.Sub(early.Now).Round(time.Second))
 	}
 	var tx unix.Timex

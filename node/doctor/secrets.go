@@ -5,7 +5,9 @@ import (
 	"os"
 	"time"
 
+	"github.com/streamgate/streamgate/cluster/admission"
 	"github.com/streamgate/streamgate/internal/cli"
+	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/obs/health"
 	"github.com/streamgate/streamgate/internal/process/service"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
@@ -41,6 +43,14 @@ func makeSecret(what, file string) string {
 }
 
 func makePrivate(file string) string { return "chmod 600 " + service.Quote(file) }
+
+// checkOwnCertificate is checkCertificate for one that the node may be able to reissue.
+func checkOwnCertificate(what string, c conf.Config, f tlsutil.Files) cli.Finding {
+	if unusable := admission.FindUnusable(&c, f); unusable != nil {
+		return warn(what, "start or restart the node, which then signs a new one", "%v", unusable)
+	}
+	return checkCertificate(what, f.Cert, f.Key, f.CA)
+}
 
 func checkCertificate(what, cert, key, ca string) cli.Finding {
 	certs, err := tlsutil.Load(tlsutil.Files{Cert: cert, Key: key, CA: ca})

@@ -181,7 +181,9 @@ func (k *Renewer) noteFailure(s *schedule, err error) {
 	s.failures++
 	pause := s.pauses.NextBackOff()
 	awaitsRecords := k.Relay != nil && !Covers(k.Current(), k.allNames()...)
-	if awaitsRecords && s.failures <= eagerOrders {
+	// A site that is restored from an old backup gets its records only when it runs, and is down until then.
+	hasExpired := k.Current() != nil && time.Now().After(k.Current().NotAfter)
+	if (awaitsRecords || hasExpired) && s.failures <= eagerOrders {
 		pause = min(pause, eagerRetry)
 	}
 	if isLimit(err) {
