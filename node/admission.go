@@ -52,12 +52,18 @@ func (b *Base) askOrigins(p *Parts) error {
 		cfg.Standby = admission.Standby{PeerAddr: c.Advertised(c.PeerAddr), GossipAddr: c.Advertised(c.GossipAddr)}
 	}
 
+	cfg.IsAlone = b.Restored.IsPassive()
+	cfg.Live = b.originsInView
+	cfg.Advertised, _ = netip.ParseAddr(c.AdvertiseHost) // a name follows its records
+
 	b.Admission = admission.NewRenewer(cfg)
 	ctx, cancel := context.WithTimeout(context.Background(), firstAnswer)
 	defer cancel()
 	if err := b.Admission.Fetch(ctx, true); err != nil {
 		b.Log.Info("no other origin answered; starting with the secrets on disk", zap.Error(err))
 	}
+	b.followNewAddress()
+
 	own := c.Advertised(c.GossipAddr)
 	for _, s := range b.Admission.Seeds() {
 		if s != own && !slices.Contains(b.Conf.Cluster.Seeds, s) {
@@ -67,6 +73,17 @@ func (b *Base) askOrigins(p *Parts) error {
 	p.AddService("certificates and secrets", b.Admission.Run)
 	p.AddCheck(b.Admission.Check)
 	return nil
+}
+
+// originsInView returns host:port of the origins' servers for nodes. Whoever answers there must be certified as one.
+func (b *Base) originsInView() (all []string) {
+	if b.Members == nil { // it only transcodes
+		return nil
+	}
+	for _, n := range b.Members.View().With(model.OriginRole) {
+		all = append(all, strings.TrimPrefix(n.PeerURL, "https://"))
+	}
+	return all
 }
 
 // MoreDomains returns the function that lists the public hosts of admitted nodes, nil if operators
@@ -80,12 +97,12 @@ func (b *Base) MoreDomains() func() []string {
 
 // askForNewHosts asks an origin for the bundle when an edge joins whose host this node does not
 // know, so that its viewers can continue here. The edge's own word, in gossip, is not enough.
-// It also asks when a new standby joins.
+// It also asks when a new standby joins, or an origin has a new address.
 func (b *Base) askForNewHosts(ctx context.Context) error {
 	askedAbout := map[model.NodeName]uint64{}
 	for {
 		changed := b.Members.Changed()
-		if b.seesNewStandby(askedAbout) || b.missesHosts() {
+		if b.seesNewOrigin(askedAbout) || b.missesHosts() {
 			select {
 			case <-ctx.Done():
 				return nil
@@ -101,13 +118,14 @@ func (b *Base) askForNewHosts(ctx context.Context) error {
 	}
 }
 
-// seesNewStandby reports whether the view has a shared origin whose address this node does not know. It reports each
+// seesNewOrigin reports whether the view has an origin or a standby whose address this node does not know. It reports each
 // incarnation once, because origins do not list a node that was set up by hand.
-func (b *Base) seesNewStandby(reported map[model.NodeName]uint64) (found bool) {
+func (b *Base) seesNewOrigin(reported map[model.NodeName]uint64) (found bool) {
 	known := b.Admission.OriginsAndStandbys()
 	for _, n := range b.Members.View().Nodes {
 		isKnown := slices.Contains(known, strings.TrimPrefix(n.PeerURL, "https://"))
-		if n.Database.ID != 0 && !isKnown && reported[n.Name] != n.Incarnation {
+		isOrigin := n.Database.ID != 0 || n.Has(model.OriginRole)
+		if isOrigin && !isKnown && reported[n.Name] != n.Incarnation {
 			reported[n.Name] = n.Incarnation
 			found = true
 		}

@@ -34,6 +34,7 @@ import (
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/internal/storage/memo"
+	"github.com/streamgate/streamgate/node/passive"
 )
 
 // Base holds what every node has, whatever its roles. A node that only transcodes is outside of the
@@ -59,6 +60,8 @@ type Base struct {
 	Authorities *authority.Service // the CAs that certify nodes
 	// Admission renews certificates and secrets; nil if the operator does that.
 	Admission *admission.Renewer
+	// Restored says whether this origin is a passive copy; nil on other nodes.
+	Restored *passive.Guard
 
 	DB             *kv.DB           // catalog, journals, cursors and receipts
 	Secrets        *secret.Store    // the cluster's secrets, for keys that all edges share
@@ -80,6 +83,8 @@ type Base struct {
 
 	// Studio is set by an origin that shares the port of the edge, which is built after it.
 	Studio *Studio
+	// GivenBy is set by an origin with passes, which is built after the watcher. See TokensGiven.
+	GivenBy func(model.Address, model.Wallet) []string
 
 	passed   *verdict.Record // which versions have passed on this node
 	public   *publicCert     // nil without an ACME authority
@@ -90,6 +95,14 @@ type Base struct {
 	restart    chan struct{} // capacity 1
 	reloadable []Reloadable
 	shared     []any // see Shared
+}
+
+// TokensGiven returns the tokens of a contract that an origin on this node has minted for a wallet.
+func (b *Base) TokensGiven(contract model.Address, w model.Wallet) []string {
+	if b.GivenBy == nil {
+		return nil
+	}
+	return b.GivenBy(contract, w)
 }
 
 // Shared returns the node's one value of a type, which create makes for the first role that asks. It is for what several
@@ -106,10 +119,14 @@ func Shared[T any](b *Base, create func() T) T {
 }
 
 // newBase opens the node's data and sets up its cluster membership. The services that it returns start
-// before those of the roles.
-func newBase(ctx context.Context, c conf.Config, log *zap.Logger, version string, database model.Database) (*Base, Parts, error) {
+// before those of the roles. Before is its last configuration; nil at the start of the process.
+func newBase(
+	ctx context.Context, c conf.Config, log *zap.Logger, version string, database model.Database, before *conf.Config,
+) (*Base, Parts, error) {
 	b := &Base{Conf: c, Version: version, Log: log, Metrics: obs.NewRegistry(version), Health: &health.Registry{}, Drain: operate.NewSwitch(),
 		Trial: verdict.NewStanding(model.TrialProven), started: time.Now(), database: database, restart: make(chan struct{}, 1)}
+	b.follow(before)
+
 	var parts Parts
 	if err := os.MkdirAll(c.Node.DataDir, 0o700); err != nil {
 		return nil, parts, err
@@ -117,7 +134,8 @@ func newBase(ctx context.Context, c conf.Config, log *zap.Logger, version string
 	if err := b.startTracing(ctx, &parts); err != nil {
 		return nil, parts, err
 	}
-	steps := []func(*Parts) error{b.watchMachine, b.openTrust, b.openAuthorities, b.mendCertificates, b.askOrigins, b.loadNodeCertificate, b.certifyRoles}
+	steps := []func(*Parts) error{b.watchMachine, b.openTrust, b.openAuthorities, b.mendCertificates,
+		func(p *Parts) error { return b.guardRestored(ctx, p) }, b.askOrigins, b.loadNodeCertificate, b.certifyRoles}
 	if !model.OnlyTranscodes(c.Roles) {
 		steps = append(steps, b.openTrial, b.openSecrets, b.openData, b.readChains, b.join, b.steer, b.shareSite)
 	}

@@ -39,6 +39,9 @@ func (b *Base) join(p *Parts) error {
 	self.Database = b.database
 	trial, _ := b.Trial.Trial()
 	self.Trial, self.Draining = trial.Stage, b.Drain.Draining()
+	if b.Restored.IsPassive() { // the cluster has a node of this name
+		c.Seeds, c.Bootstrap = nil, true
+	}
 	b.Members, err = membership.New(membership.Config{
 		Self: self, Trust: b.Trust, Label: "streamgate",
 		Profile: membership.Profile(c.Profile), Bind: c.GossipAddr, Advertise: c.Advertised(c.GossipAddr),

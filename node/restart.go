@@ -32,7 +32,7 @@ func (b *Base) awaitRestart(ctx context.Context) error {
 	handover.Hold(func(addr string) bool {
 		return slices.ContainsFunc(b.Conf.Listeners(), func(l conf.Listener) bool { return portOf(l.Addr) == portOf(addr) })
 	})
-	return fmt.Errorf("the chains have changed: %w", ErrChanged)
+	return fmt.Errorf("the settings have changed: %w", ErrChanged)
 }
 
 // follow notes what the node was before; nil at the start of the process.

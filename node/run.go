@@ -55,7 +55,8 @@ type Role struct {
 	Settings func(*conf.Config) error
 }
 
-// ErrChanged ends a node that starts again at once, because it gains or loses a role or a chain.
+// ErrChanged ends a node that starts again at once, because it gains or loses a role or a chain, or becomes
+// passive or active.
 var ErrChanged = errors.New("the node is changing its roles")
 
 // node is a node with the parts of all its roles.
@@ -170,12 +171,11 @@ func assemble(ctx context.Context, settings *reloader, log *zap.Logger, version 
 	if err != nil {
 		return nil, err
 	}
-	base, parts, err := newBase(ctx, c, log, version, sharedDatabase(roles))
+	base, parts, err := newBase(ctx, c, log, version, sharedDatabase(roles), settings.lastBuilt)
 	if err != nil {
 		return nil, err
 	}
 	base.FileConf = file
-	base.follow(settings.lastBuilt)
 	settings.lastBuilt = &c
 
 	for _, build := range build {
@@ -306,6 +306,8 @@ func (n *node) addMember() error {
 	}
 	if n.Admission != nil {
 		p.AddService("hosts of new edges", n.askForNewHosts)
+		p.AddService("advertised address", n.watchAdvertisedAddress)
+		p.AddCheck(n.addressCheck)
 	}
 	return nil
 }

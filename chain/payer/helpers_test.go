@@ -78,6 +78,11 @@ func (l *memoryLog) now() ([][]byte, model.Outcome) {
 
 // runPayer runs a Payer until stop is called, or the test ends. blockTime is what it expects.
 func runPayer(t *testing.T, url string, key operator.Key, blockTime time.Duration) (p *payer.Payer, stop func()) {
+	return runRefusing(t, url, key, blockTime, nil)
+}
+
+// runRefusing is runPayer with a sender.Config.Refusal.
+func runRefusing(t *testing.T, url string, key operator.Key, blockTime time.Duration, refusal error) (p *payer.Payer, stop func()) {
 	chain, err := chains.New(chains.Config{ID: chainID, RPC: []string{url}, BlockTime: blockTime, CallTimeout: time.Minute})
 	must(t, err)
 	chain.Stuck = 10 * blockTime
@@ -85,7 +90,7 @@ func runPayer(t *testing.T, url string, key operator.Key, blockTime time.Duratio
 	pool, err := provider.New(provider.Config{Chain: chain, Dial: provider.Dialer(chain, rpc.NewMetrics(metrics))}, log, provider.NewMetrics(metrics))
 	must(t, err)
 	failover := pool.Failover()
-	p = payer.New(sender.Config{Chain: chain, Providers: failover, Signer: key, Poll: 5 * time.Millisecond, Log: log})
+	p = payer.New(sender.Config{Chain: chain, Providers: failover, Signer: key, Poll: 5 * time.Millisecond, Refusal: refusal, Log: log})
 	ctx, cancel := context.WithCancel(context.Background())
 	var running sync.WaitGroup
 	running.Go(func() { _ = p.Run(ctx, func() model.PaymentLog { return &memoryLog{} }) })

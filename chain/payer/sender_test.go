@@ -68,6 +68,27 @@ func TestEarlierAttemptMayBeTheOneThatIsMined(t *testing.T) {
 	}
 }
 
+func TestSenderWithARefusalNeitherSendsNorResends(t *testing.T) {
+	w := newWorld(t, onlyBlocks)
+	log := w.mint()
+	w.stop()
+	w.dropAll()
+	sent := w.proxy.Saw("eth_sendRawTransaction")
+
+	refusal := errors.New("passive")
+	w.Payer, _ = runRefusing(t, w.proxy.URL(), w.key, onlyBlocks, refusal)
+	signed, _ := log.now()
+	must(t, w.Resume(signed, log))
+	w.blocks(5)
+
+	if err := w.tryMint(&memoryLog{}); !errors.Is(err, refusal) {
+		t.Errorf("minting: %v", err)
+	}
+	if more := w.proxy.Saw("eth_sendRawTransaction") - sent; more > 0 {
+		t.Errorf("%d transactions were sent", more)
+	}
+}
+
 func TestAllPendingPaymentsFollowAHigherTipTogether(t *testing.T) {
 	w := newWorld(t, onlyBlocks)
 	logs := []*memoryLog{w.mint(), w.mint(), w.mint()}

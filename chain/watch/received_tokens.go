@@ -3,6 +3,7 @@ package watch
 import (
 	"context"
 	"slices"
+	"time"
 
 	lru "github.com/hashicorp/golang-lru/v2"
 
@@ -58,6 +59,13 @@ func (w *Watcher) SeedReceivedTokens(s Seed) { w.seed = s }
 // SetSeedTip names the function that returns the seed's newest block. Call it before the watcher is used.
 func (w *Watcher) SetSeedTip(tip func() model.Hash) { w.seedTip = tip }
 
+// Hints lists tokens that a wallet may have. It need not be complete or right, because callers read their owners.
+type Hints func(contract model.Address, wallet model.Wallet) []string
+
+// SetHints names what ReceivedTokens returns while there is no seed, and the logs would take too long. After a
+// restore, the seed needs hours on a provider with short ranges. Call it before the watcher is used.
+func (w *Watcher) SetHints(h Hints) { w.hints = h }
+
 // ReceivedTokens lists the newest 256 tokens of a contract that a wallet ever received, to own
 // (Transfer) or to use (UpdateUser). The caller must read whether the wallet still has them. The
 // error is Unsupported when the provider accepts only such small ranges that a viewer would wait
@@ -99,6 +107,12 @@ func (w *Watcher) ReceivedTokens(ctx context.Context, contract model.Address, wa
 	}
 
 	logs, err := w.receivedLogs(ctx, n, key, known.upTo-min(known.upTo, overlap), view.Head.Number)
+	if err != nil && fault.KindOf(err) == fault.Unsupported {
+		if ids := w.hinted(key); len(ids) > 0 {
+			return ids, nil
+		}
+		w.searchRefusedAt.Store(time.Now().Unix())
+	}
 	if err != nil {
 		return nil, fault.Wrap(op, err)
 	}
@@ -106,6 +120,17 @@ func (w *Watcher) ReceivedTokens(ctx context.Context, contract model.Address, wa
 	w.received.Add(key, w.compareWithWindow(key, receivedTokens{generation: known.generation, upTo: view.Head.Number, ids: ids}))
 	return ids, nil
 }
+
+// hinted returns the tokens that are known without a search. They are not cached, because there may be more.
+func (w *Watcher) hinted(key receivedKey) (ids []string) {
+	if w.hints != nil {
+		ids = w.hints(key.contract, key.wallet)
+	}
+	return w.withWindow(key, ids[max(0, len(ids)-maxReceived):])
+}
+
+// SearchRefusedAt returns when ReceivedTokens last failed because the provider's ranges are too short.
+func (w *Watcher) SearchRefusedAt() time.Time { return time.Unix(w.searchRefusedAt.Load(), 0) }
 
 // seedIsCurrent reports whether the seed's newest block is in the window, or just before the gap below it.
 func (w *Watcher) seedIsCurrent() bool {

@@ -140,3 +140,31 @@ func TestReceivedTokensOfAWatchedContractNeedLogsOnlyAfterAGain(t *testing.T) {
 	r.fake.mine()
 	r.given(t, "1", "2", "3")
 }
+
+func TestHintsStandInOnlyWhileTheSearchTakesTooLong(t *testing.T) {
+	r, _ := giving(t)
+	r.fake.mine(move{token{season, 1}, tenant}, move{token{season, 2}, tenant})
+	for range 99 {
+		r.fake.mine()
+	}
+	r.settle()
+	r.watcher.SetHints(func(_ model.Address, w model.Wallet) []string { return map[model.Wallet][]string{tenant: {"2"}}[w] })
+	limit := func(n uint64) {
+		r.fake.mu.Lock()
+		defer r.fake.mu.Unlock()
+		r.fake.maxRange = n
+	}
+
+	limit(1)
+	r.given(t, "2")
+	if at := r.watcher.SearchRefusedAt(); at.Unix() != 0 {
+		t.Errorf("a search was refused at %v", at)
+	}
+	_, err := r.watcher.ReceivedTokens(t.Context(), season, model.Wallet{7})
+	if fault.KindOf(err) != fault.Unsupported || r.watcher.SearchRefusedAt().Unix() == 0 {
+		t.Errorf("a wallet without hints: %v, refused at %v", err, r.watcher.SearchRefusedAt())
+	}
+
+	limit(2)
+	r.given(t, "1", "2")
+}

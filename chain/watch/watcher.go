@@ -69,6 +69,9 @@ type Watcher struct {
 	logCache *lru.Cache[model.Hash, cachedLogs]      // safe for concurrent use
 	seed     Seed                                    // may be nil
 	seedTip  func() model.Hash                       // may be nil
+	hints    Hints                                   // may be nil
+	// searchRefusedAt is when ReceivedTokens last gave up because of short ranges, in Unix seconds.
+	searchRefusedAt atomic.Int64
 
 	node       atomic.Pointer[Node]            // the provider in use, nil while there is none
 	connection atomic.Pointer[context.Context] // ends when that provider is given up

@@ -62,12 +62,17 @@ func askAny(ctx context.Context, certs *tlsutil.Certs, addresses []string, in Re
 	return Bundle{}, fault.As(op, fault.Unavailable, errors.Join(errs...))
 }
 
-// addresses lists the origins: those that the last one named, then those of the configuration, and
-// this node itself last. A node that starts does not answer itself.
+// addresses lists the origins: those that the last one named, then those of the configuration and
+// the view, and this node itself last. A node that starts does not answer itself.
 func (k *Renewer) addresses(starting bool) []string {
+	all := append(k.OriginsAndStandbys(), k.Origins...)
+	if k.Live != nil && !starting {
+		all = append(all, k.Live()...)
+	}
+
 	var out []string
-	for _, a := range append(k.OriginsAndStandbys(), k.Origins...) {
-		if a != k.Own && !slices.Contains(out, a) {
+	for _, a := range all {
+		if !k.IsAlone && a != k.Own && !slices.Contains(out, a) {
 			out = append(out, a)
 		}
 	}

@@ -9,7 +9,8 @@
 //	invitations.go  codes that work once              code.go    the text that people paste
 //	registry.go     who was admitted                  sync.go    copies it to the other origins
 //	hosts.go        which public names a node gets    endpoint.go connections without a certificate
-//	autoscaled.go   edges that come and go      reissue.go how an origin mends its own certificates
+//	autoscaled.go   edges that come and go            reissue.go  how an origin mends its own certificates
+//	known_nodes.go  whom an origin expects and calls  own_address.go  how a node notices a new address
 //
 // actors/admin/trust removes nodes.
 package admission

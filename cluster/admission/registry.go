@@ -70,7 +70,7 @@ type Node struct {
 	Domain    string   `json:"domain,omitempty"`       // its public host, with the port unless that is 443
 	Hosts     []string `json:"hosts,omitempty"`        // for which it has a public certificate
 	SeenFrom  string   `json:"seen_from,omitempty"`
-	// Of an origin, host:port at which other nodes reach it.
+	// host:port at which other nodes reach it. Only origins have the first.
 	PeerAddr   string `json:"peer_addr,omitempty"`
 	GossipAddr string `json:"gossip_addr,omitempty"`
 	// Standby has them instead until a shared origin leads.

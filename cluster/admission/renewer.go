@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"math/rand/v2"
+	"net/netip"
 	"os"
 	"slices"
 	"sync"
@@ -17,6 +18,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/obs/health"
+	"github.com/streamgate/streamgate/internal/process/machine"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
 )
 
@@ -54,10 +56,16 @@ type RenewerConfig struct {
 
 	Origins   []string // host:port, from the configuration
 	Own       string   // this node's own address, if it is an origin; asked last
+	IsAlone   bool     // it asks no origin but itself
 	Standby   Standby  // this node's addresses, if it is one
 	PublicURL string   // of the public listeners
 	Hosts     []string // further hosts for their certificates
 	Required  []string // those of Hosts for which an origin renews at once
+
+	// Advertised is the node's address in the configuration; zero for a name.
+	Advertised netip.Addr
+	// Live returns host:port of the origins in the view, which may have moved since the last answer. It may be nil.
+	Live func() []string
 
 	// MergeCAs replaces the files Node.CA and CAKey, which may be newer than those of an origin that was
 	// offline.
@@ -318,6 +326,7 @@ func (k *Renewer) apply(b Bundle, node, public *pending, starting bool) error {
 		}
 	}
 	now := savedBundle{Origins: b.Origins, Standbys: b.Standbys, Seeds: b.Seeds, Domains: b.Domains, Studio: b.Studio}
+	now.Seen = k.last.Load().Seen.after(b.SeenFrom, k.Advertised, machine.Addresses())
 	if now.Studio.Host == "" { // not every origin knows it
 		now.Studio = k.Studio()
 	}

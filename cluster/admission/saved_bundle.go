@@ -9,6 +9,8 @@ type savedBundle struct {
 	Seeds    []string `json:"seeds,omitempty"`
 	Domains  []string `json:"domains,omitempty"`
 	Studio   Studio   `json:"studio,omitzero"`
+
+	Seen seenAddress `json:"seen,omitzero"`
 }
 
 // MemoryIn returns RenewerConfig.Memory for a node's data folder.

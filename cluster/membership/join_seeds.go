@@ -3,6 +3,7 @@ package membership
 import (
 	"context"
 	"math/rand/v2"
+	"slices"
 	"time"
 
 	"go.uber.org/zap"
@@ -22,7 +23,7 @@ func (m *Members) rejoin(ctx context.Context) {
 	for ctx.Err() == nil {
 		targets := m.state.joinTargets(m.cfg.Seeds)
 		rand.Shuffle(len(targets), func(i, j int) { targets[i], targets[j] = targets[j], targets[i] })
-		for _, addr := range targets[:min(len(targets), maxJoinsPerRound)] {
+		for _, addr := range append(targets[:min(len(targets), maxJoinsPerRound)], m.oneKnown(targets)...) {
 			if ctx.Err() != nil || m.left.Load() {
 				return
 			}
@@ -46,6 +47,19 @@ func (m *Members) rejoin(ctx context.Context) {
 		case <-time.After(pause + rand.N(pause/4)):
 		}
 	}
+}
+
+// oneKnown picks an address of AlsoCall where no node is alive. Many may be dead, and must not delay the other targets.
+func (m *Members) oneKnown(targets []string) []string {
+	if m.known == nil {
+		return nil
+	}
+
+	absent := slices.DeleteFunc(m.known(), func(addr string) bool { return slices.Contains(targets, addr) || m.state.isJoined(addr) })
+	if len(absent) == 0 {
+		return nil
+	}
+	return []string{absent[rand.IntN(len(absent))]}
 }
 
 // allJoined reports whether nodes are alive at all addresses of a seed's host name. A join is a full

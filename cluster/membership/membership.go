@@ -51,7 +51,8 @@ type Members struct {
 	mu      sync.Mutex    // guards changed
 	changed chan struct{} // closed at the next view
 
-	left atomic.Bool
+	left  atomic.Bool
+	known func() []string // may be nil
 }
 
 // New checks cfg and binds the gossip port (UDP and TCP). The node joins nothing, and View stays empty,
@@ -139,6 +140,12 @@ func (m *Members) announce(op string, change func(*model.Node)) error {
 
 // Addr returns the gossip address, which others can use as a seed.
 func (m *Members) Addr() string { return m.list.LocalNode().Address() }
+
+// AddrOf returns the gossip address of a node that is alive; empty for any other.
+func (m *Members) AddrOf(name model.NodeName) string { return m.state.addrOf(name) }
+
+// AlsoCall names gossip addresses of nodes that should be in the cluster, but may not know this one's. Call it before Run.
+func (m *Members) AlsoCall(known func() []string) { m.known = known }
 
 // View returns the newest view. It is never nil, and empty until the node has met another one or was
 // told to bootstrap.

@@ -152,6 +152,12 @@ func (s *state) joinTargets(seeds []string) []string {
 	return out
 }
 
+func (s *state) addrOf(name model.NodeName) string {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.addrs[name]
+}
+
 // isJoined reports whether a node is alive at a gossip address and knows this one.
 func (s *state) isJoined(addr string) bool {
 	s.mu.Lock()

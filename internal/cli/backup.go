@@ -25,6 +25,8 @@ type Backups interface {
 	List(ctx context.Context, from conf.Backup, node string) ([]Backup, error)
 	Verify(ctx context.Context, from conf.Backup, o VerifyOptions, watch func(BackupProgress)) (BackupCheck, error)
 	Restore(ctx context.Context, from conf.Backup, o RestoreOptions, watch func(BackupProgress)) (Restored, error)
+	// Activate makes a restored origin the site. Without force, it fails while the original answers.
+	Activate(ctx context.Context, c conf.Config, force bool) (Activated, error)
 }
 
 // Backup describes a backup.
@@ -87,6 +89,15 @@ type Restored struct {
 	Hold     *DeletionHold   `json:"hold,omitempty"`
 	// BackupsOff says that the node has no backup.url, as is the case for every copy.
 	BackupsOff bool `json:"backups_off,omitempty"`
+	// Passive says why the node would be passive if it started now.
+	Passive string `json:"passive,omitempty"`
+}
+
+// Activated is the result of `backup activate`.
+type Activated struct {
+	WasPassive bool `json:"was_passive"`
+	IsRunning  bool `json:"running"`
+	BackupsOff bool `json:"backups_off,omitempty"`
 }
 
 func backupCmd(d Deps, api *kit.API) *cobra.Command {
@@ -97,7 +108,8 @@ Backups go to a folder or to a bucket that speaks S3. They are encrypted with a 
 Without this key nothing can be restored, so keep a copy of it elsewhere.`,
 		Example: "  streamgate backup key /var/lib/streamgate/secrets/backup.key\n  streamgate backup create\n  streamgate backup verify --read-all"}
 	cmd.PersistentFlags().BoolVar(&api.JSON, "json", false, "print JSON")
-	cmd.AddCommand(backupKeyCmd(d, api), backupCreateCmd(d, api), backupListCmd(d, api), backupVerifyCmd(d, api), backupRestoreCmd(d, api))
+	cmd.AddCommand(backupKeyCmd(d, api), backupCreateCmd(d, api), backupListCmd(d, api), backupVerifyCmd(d, api),
+		backupRestoreCmd(d, api), backupActivateCmd(d, api))
 	return cmd
 }
 

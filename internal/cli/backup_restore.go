@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/streamgate/streamgate/internal/cli/kit"
+	"github.com/streamgate/streamgate/internal/conf"
 )
 
 func backupKeyCmd(d Deps, api *kit.API) *cobra.Command {
@@ -87,14 +88,18 @@ The next backup sends missing objects again. For damaged ones use --remove-damag
 }
 
 func (r Restored) text(isService bool) string {
-	start := "streamgate serve --config " + r.Config
+	start, activate := "streamgate serve --config "+r.Config, "streamgate backup activate --config "+r.Config
 	if isService {
-		start = "systemctl enable --now streamgate"
+		start, activate = "systemctl enable --now streamgate", "streamgate backup activate"
 	}
 
 	text := fmt.Sprintf("%s is restored as of %s: %d videos.\nStart it with: %s\n"+
 		"Members, keys, invitations, webhooks, videos and gates are as they were then: repeat later removals and changes (docs/runbooks/restore.md).\n",
 		r.Backup.Node, r.Backup.Ended, r.Backup.Videos, start)
+	if r.Passive != "" {
+		text += fmt.Sprintf("This copy is passive, because %s: it sends no transactions or emails, and changes nothing at Stripe.\n"+
+			"To make it the site, stop the original and run: %s\n", r.Passive, activate)
+	}
 	if r.Hold != nil {
 		text += "Deletion is on hold, because the bucket may have newer content. It lasts until you run 'streamgate storage release' (docs/runbooks/older-database.md).\n"
 	}
@@ -111,6 +116,9 @@ func backupRestoreCmd(d Deps, api *kit.API) *cobra.Command {
 	cmd := &cobra.Command{Use: "restore [BACKUP]", Short: "Restore an origin on an empty machine", Args: cobra.MaximumNArgs(1),
 		Long: `Restore the newest backup, or the one whose id begins with BACKUP, with its configuration and its
 secrets. The command never changes a node that exists.
+
+A copy that is restored with --data, or whose original answers, is passive until
+'streamgate backup activate': it plays videos, but does not sell, pay or send email.
 
 STREAMGATE_* variables change settings of the restored node, for example its addresses, or the
 PostgreSQL database and the bucket to restore into: docs/runbooks/restore.md has the steps.`,
@@ -144,8 +152,54 @@ PostgreSQL database and the bucket to restore into: docs/runbooks/restore.md has
 	p.register(cmd)
 	f := cmd.Flags()
 	f.StringVar(&o.Node, "node", "", "restore the node `NAME`, if there are backups of several")
-	f.StringVar(&o.DataDir, "data", "", "restore a copy into the new `DIR`, without backups or the origin's bucket (default: the service's directories)")
+	f.StringVar(&o.DataDir, "data", "", "restore a passive copy into the new `DIR`, without backups or the origin's bucket (default: the service's directories)")
 	f.BoolVar(&o.Embedded, "embedded", false, "keep everything in the data folder, even if the origin had PostgreSQL and a bucket")
 	f.BoolVar(&o.Partly, "partly", false, "leave out videos whose backup is damaged")
+	return cmd
+}
+
+func (a Activated) text() string {
+	text := "This origin is active, and stays so even if its original answers.\n"
+	switch {
+	case a.WasPassive && a.IsRunning:
+		text = "This copy is now the site: it sells, pays and sends email.\n"
+	case a.WasPassive:
+		text = "This copy is the site from its next start: it will sell, pay and send email.\n"
+	}
+
+	if a.BackupsOff {
+		text += "Its backups are off: enter a bucket under Setup in the studio, or set backup.url.\n"
+	}
+	return text
+}
+
+func backupActivateCmd(d Deps, api *kit.API) *cobra.Command {
+	var file string
+	var force bool
+	cmd := &cobra.Command{Use: "activate", Short: "Make a restored copy the site", Args: cobra.NoArgs,
+		Long: `Make the restored origin on this machine the site. A passive copy then joins the cluster, sends
+transactions, emails and webhooks, follows Stripe and makes backups. It can be running or stopped.
+
+Stop the original first, or customers get every email twice. The command refuses while it answers.`,
+		Example: "  streamgate backup activate\n  streamgate backup activate --config ./origin/streamgate.yaml",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			c, err := originConfig(cmd.Context(), d, file)
+			if err != nil {
+				return err
+			}
+			a, err := d.Backups.Activate(cmd.Context(), c, force)
+			if err != nil {
+				return err
+			}
+
+			if api.JSON {
+				return kit.PrintJSON(d.Out, a)
+			}
+			_, err = fmt.Fprint(d.Out, a.text())
+			return err
+		}}
+
+	cmd.Flags().StringVar(&file, "config", "", "configuration `FILE` of the node (default: "+conf.SystemFile+")")
+	cmd.Flags().BoolVar(&force, "force", false, "activate it although the original answers")
 	return cmd
 }

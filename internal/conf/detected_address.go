@@ -25,6 +25,13 @@ func (c Cluster) NewAddress() (address string, changed bool) {
 func (c *Config) replaceDetectedAddress(current string) {
 	former := c.Cluster.DetectedAddress
 	c.Cluster.DetectedAddress = current
+	c.ReplaceAddress(former, current)
+}
+
+// ReplaceAddress changes the settings that name one of the machine's addresses. Copies of c stay as they are.
+func (c *Config) ReplaceAddress(former, current string) {
+	c.Node.PublicAddresses = slices.Clone(c.Node.PublicAddresses)
+	c.Cluster.Origins = slices.Clone(c.Cluster.Origins)
 
 	if c.Cluster.AdvertiseHost == former {
 		c.Cluster.AdvertiseHost = current

@@ -16,6 +16,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/check"
 	"github.com/streamgate/streamgate/internal/model/paystatus"
+	"github.com/streamgate/streamgate/internal/obs/health"
 	"github.com/streamgate/streamgate/origin/api"
 	"github.com/streamgate/streamgate/origin/events/alert"
 	"github.com/streamgate/streamgate/origin/shop/cards"
@@ -56,6 +57,7 @@ type Site struct {
 	IsGone      func(model.OfferPlan) bool // reports a price whose pass has lost its last video
 	Mail        *mail.Outbox
 	Backups     *backup.Service
+	Restored    health.Check // warns of a passive copy, or of a second one
 
 	startedAt time.Time
 	lostAt    time.Time // when a chain was last found to be lost
@@ -73,7 +75,8 @@ type facts struct {
 	settings     conf.Config
 	chains       []chains.Chain
 	nodes        []api.NodeFacts
-	hadEdges     bool   // an edge has joined at some time
+	hadEdges     bool // an edge has joined at some time
+	restored     []health.Reason
 	stock        *stock // nil until the first search has ended
 
 	payments *paystatus.Report
@@ -88,6 +91,9 @@ type facts struct {
 func (s *Site) Look(ctx context.Context) []alert.Finding {
 	f := s.clusterFacts(ctx)
 	f.stock = s.Library.last.Load()
+	if s.Restored != nil {
+		f.restored = s.Restored()
+	}
 	s.repeatFailedReads(ctx, f)
 	if s.Payments != nil {
 		f.payments = new(s.Payments())
@@ -106,7 +112,7 @@ func (s *Site) Look(ctx context.Context) []alert.Finding {
 	if s.Backups.IsOn() {
 		f.backups = new(s.Backups.Health())
 	}
-	return f.judge()
+	return f.withCopies(f.judge())
 }
 
 func (s *Site) clusterFacts(ctx context.Context) facts {
@@ -195,6 +201,8 @@ func (f facts) pauses() map[model.ChainID]string {
 	noEdge := f.hasLostAllEdges()
 	for _, c := range f.chains {
 		switch {
+		case f.isPassive():
+			out[c.ID] = "this server is a restored copy that is passive"
 		case f.isLost(c.ID):
 			out[c.ID] = "the chain cannot be read, so nobody could watch"
 		case noEdge:

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"net"
 	"net/http"
+	"net/netip"
 	"slices"
 	"strings"
 	"sync"
@@ -38,6 +39,22 @@ func checkContact(ctx context.Context, c conf.Config) []cli.Finding {
 		c.Cluster.Bootstrap = true // the others join this node, so it needs no seed
 	}
 	return tryContact(ctx, c)
+}
+
+// checkMove finds that the machine has lost the address which the node advertises.
+func checkMove(c conf.Config) []cli.Finding {
+	const what = "new address"
+	cfg := admission.RenewerConfig{Memory: admission.MemoryIn(c.Node.DataDir), Log: zap.NewNop()}
+	cfg.Advertised, _ = netip.ParseAddr(c.Cluster.AdvertiseHost) // a name follows its records
+
+	m, hasMoved := admission.NewRenewer(cfg).Moved()
+	switch {
+	case !hasMoved:
+		return nil
+	case m.MayFollow(&c):
+		return []cli.Finding{warn(what, m.Remedy(), "the machine has moved from %s to %s, and the node follows by itself", m.From, m.To)}
+	}
+	return []cli.Finding{bad(what, m.Remedy(), "%v", m)}
 }
 
 func tryContact(ctx context.Context, c conf.Config) []cli.Finding {

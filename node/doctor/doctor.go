@@ -36,6 +36,7 @@ func Check(ctx context.Context, c conf.Config) []cli.Finding {
 		checkPort("gossip port", c.Cluster.GossipAddr, true), checkAdvertisedAddress(ctx, c.Cluster),
 		checkPort("actor port", c.Cluster.ActorAddr, false), checkPort("admin port", c.Admin.Addr, false),
 	}
+	out = append(out, checkMove(c)...)
 	out = append(out, checkNodeRoles(c)...)
 	out = append(out, checkStudioSetup(c, unread)...)
 

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"time"
 
+	"go.uber.org/zap"
+
 	"github.com/streamgate/streamgate/cluster/admission"
 	"github.com/streamgate/streamgate/cluster/membership"
 	"github.com/streamgate/streamgate/internal/conf"
@@ -60,7 +62,30 @@ func (r *role) buildAdmission() (err error) {
 		return err
 	}
 	r.parts.AddService("admission", r.admission.Run)
+
+	if !r.Restored.IsPassive() {
+		r.Members.AlsoCall(r.admission.GossipAddrs)
+		r.parts.AddService("addresses of nodes", r.noteGossipAddrs)
+	}
 	return nil
+}
+
+// noteGossipAddrs keeps the addresses of the view in the registry, and so in backups.
+func (r *role) noteGossipAddrs(ctx context.Context) error {
+	for {
+		changed := r.Members.Changed()
+		for _, n := range r.Members.View().Nodes {
+			if err := r.admission.NoteGossipAddr(n.Name, r.Members.AddrOf(n.Name)); err != nil {
+				r.Log.Warn("address of node not stored", zap.String("peer", string(n.Name)), zap.Error(err))
+			}
+		}
+
+		select {
+		case <-ctx.Done():
+			return nil
+		case <-changed:
+		}
+	}
 }
 
 // withoutSealed removes the providers that come from the studio, because the registry of nodes is not sealed.

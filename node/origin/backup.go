@@ -42,7 +42,7 @@ func (r *role) buildBackups() error {
 	if err != nil {
 		return err
 	}
-	r.parts.AddService("backups", s.Run)
+	r.addIfActive("backups", s.Run)
 	r.parts.AddCheck(s.Check)
 	r.checked.Backups = s
 	r.parts.Backups, err = withToken(r.Conf, s)

@@ -12,6 +12,7 @@ import (
 	"github.com/streamgate/streamgate/chain/chains"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/node/passive"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/media/crypt"
 	"github.com/streamgate/streamgate/origin/shop/cards"
@@ -49,6 +50,9 @@ func (r *role) buildCards() (err error) {
 		_, err := r.outbox.SendLinks([]passes.Order{order}, false)
 		return err
 	}
+	if r.Restored.IsPassive() {
+		cfg.Transport = passive.ReadOnly{}
+	}
 	if r.cards, err = cards.Open(cfg); err != nil {
 		return err
 	}
@@ -58,8 +62,8 @@ func (r *role) buildCards() (err error) {
 	}
 
 	cards.RegisterMetrics(r.Metrics, r.cards)
-	r.parts.AddService("sales by card", r.cards.Run)
-	r.parts.AddService("checkouts of passes without videos", func(ctx context.Context) error {
+	r.addIfActive("sales by card", r.cards.Run)
+	r.addIfActive("checkouts of passes without videos", func(ctx context.Context) error {
 		return r.cards.CloseWithdrawn(ctx, r.catalog.IsGone)
 	})
 	return nil

@@ -20,6 +20,7 @@ func (r *role) buildChecks() (err error) {
 	site.ReadContract = func(ctx context.Context, chain model.ChainID) {
 		_, _ = r.Watchers.Identify(ctx, chain, []model.Address{chains.Factory()}, "") // the watcher's status has the result
 	}
+	site.Restored = r.Restored.Check
 	site.Cards = r.cards
 	site.IsGone = r.catalog.IsGone
 	site.Mail = r.outbox

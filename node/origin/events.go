@@ -65,6 +65,6 @@ func (r *role) openEvents(master []byte) error {
 	r.parts.AddService("statistics", func(ctx context.Context) error { return s.statistics.Run(ctx, r.Log) })
 	r.parts.AddService("viewings", func(ctx context.Context) error { return s.viewings.Run(ctx, r.Log) })
 	r.parts.AddService("activity", s.activity.Run)
-	r.parts.AddService("webhooks", s.webhooks.Run)
+	r.addIfActive("webhooks", s.webhooks.Run)
 	return nil
 }

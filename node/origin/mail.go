@@ -43,9 +43,9 @@ func (r *role) buildMail() (err error) {
 	}
 
 	r.outbox = outbox
-	r.parts.AddService("outbox of emails", outbox.Run)
+	r.addIfActive("outbox of emails", outbox.Run)
 	if r.passes != nil {
-		r.parts.AddService("reminders for members", func(ctx context.Context) error { return outbox.RunReminders(ctx, r.passes.Holders) })
+		r.addIfActive("reminders for members", func(ctx context.Context) error { return outbox.RunReminders(ctx, r.passes.Holders) })
 	}
 	return nil
 }

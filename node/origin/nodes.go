@@ -2,11 +2,13 @@ package origin
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"time"
 
 	"github.com/streamgate/streamgate/actors/admin/operate"
 	"github.com/streamgate/streamgate/actors/admin/trust"
+	"github.com/streamgate/streamgate/cluster/admission"
 	"github.com/streamgate/streamgate/cluster/membership"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
@@ -108,7 +110,7 @@ func (c cluster) ReplaceCertificate(ctx context.Context, name model.NodeName) er
 }
 
 func (c cluster) present(a operate.Answer) api.NodeFacts {
-	return api.NodeFacts{Node: a.Node, Status: a.Status, Error: a.Error, Steering: c.edgeSteering(a.Name), Place: placeOf(a.Node),
+	return api.NodeFacts{Node: a.Node, Status: a.Status, Error: c.withExpiry(a.Name, a.Error), Steering: c.edgeSteering(a.Name), Place: placeOf(a.Node),
 		TrialStage: a.Trial, Orders: c.orders(a.Name), Drain: (*api.DrainProgress)(a.Drain), ClockOffset: a.ClockOffset,
 		Standby: a.PeerURL != "" && !a.Has(model.OriginRole) && !a.Has(model.EdgeRole)}
 }
@@ -125,12 +127,18 @@ func placeOf(n model.Node) *api.Location {
 	return &api.Location{Latitude: at.Latitude, Longitude: at.Longitude}
 }
 
-// missing names the nodes that left, and those for which the cluster holds an order.
+// missing names the nodes that left, those that are expected, and those for which the cluster holds an order.
 func (c cluster) missing() []model.NodeName {
 	var out []model.NodeName
 	for _, g := range c.Members.Absent() {
 		out = append(out, g.Name)
 	}
+	for _, n := range c.expected() {
+		if _, hasExpired := c.admission.Expired(n.Name); !hasExpired { // after that, it was probably meant to go
+			out = append(out, n.Name)
+		}
+	}
+
 	record := c.Trust.Record()
 	for _, orders := range []trust.Orders{record.Drains, record.Weights} {
 		for name, o := range orders {
@@ -142,6 +150,32 @@ func (c cluster) missing() []model.NodeName {
 	return out
 }
 
+// expected lists the nodes that the registry expects, and that are not in the view.
+func (c cluster) expected() []admission.Node {
+	if c.admission == nil {
+		return nil
+	}
+
+	view := c.Members.View()
+	return slices.DeleteFunc(c.admission.Expected(), func(n admission.Node) bool {
+		_, isHere := view.Node(n.Name)
+		return isHere
+	})
+}
+
+// withExpiry adds the likely cause to what is said of a node that does not answer.
+func (c cluster) withExpiry(name model.NodeName, problem string) string {
+	if c.admission == nil || problem == "" {
+		return problem
+	}
+
+	at, hasExpired := c.admission.Expired(name)
+	if !hasExpired {
+		return problem
+	}
+	return fmt.Sprintf("its certificate expired on %s, so it must be removed and invited again; %s", at.Format(time.DateOnly), problem)
+}
+
 func (c cluster) gone(name model.NodeName) (membership.Gone, bool) {
 	for _, g := range c.Members.Absent() {
 		if g.Name == name {
@@ -151,19 +185,23 @@ func (c cluster) gone(name model.NodeName) (membership.Gone, bool) {
 	return membership.Gone{}, false
 }
 
-// absent describes a node that left, or that has had an order and has not been seen since this origin started.
+// absent describes a node that left, or that is expected or has had an order, and has not been seen since this origin
+// started.
 func (c cluster) absent(name model.NodeName) (api.NodeFacts, bool) {
 	g, left := c.gone(name)
 	when := "since"
 	if !left {
-		if _, here := c.Members.View().Node(name); here || !c.everOrdered(name) {
+		_, isHere := c.Members.View().Node(name)
+		isExpected := slices.ContainsFunc(c.expected(), func(n admission.Node) bool { return n.Name == name })
+		if isHere || (!isExpected && !c.everOrdered(name)) {
 			return api.NodeFacts{}, false
 		}
 		g.Node, _ = c.known(name)
 		g.Since, when = time.UnixMilli(int64(c.Members.Self().Incarnation)), "since before"
 	}
 	since := g.Since.UTC().Truncate(time.Second)
-	return api.NodeFacts{Node: g.Node, Error: "away " + when + " " + since.Format(time.RFC3339), AwaySince: &since, Place: placeOf(g.Node), Orders: c.orders(name)}, true
+	problem := c.withExpiry(name, "away "+when+" "+since.Format(time.RFC3339))
+	return api.NodeFacts{Node: g.Node, Error: problem, AwaySince: &since, Place: placeOf(g.Node), Orders: c.orders(name)}, true
 }
 
 // edgeRunning implements origin/events/activity.Running. A node's incarnation is the time of its start.

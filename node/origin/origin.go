@@ -170,6 +170,13 @@ func build(ctx context.Context, b *node.Base, s *shared) (node.Parts, error) {
 	return r.parts, err
 }
 
+// addIfActive adds a service that acts on the outside world, unless this origin is a passive copy. Its work waits.
+func (r *role) addIfActive(name string, run func(context.Context) error) {
+	if !r.Restored.IsPassive() {
+		r.parts.AddService(name, run)
+	}
+}
+
 // openStorage opens the catalog, the content store and the content keys.
 func (r *role) openStorage(ctx context.Context, engine *postgres.Engine) error {
 	master, err := conf.ReadSecret(r.Conf.Origin.MasterKeyFile, 32)

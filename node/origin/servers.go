@@ -133,7 +133,8 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 		Proxies: c.TrustedProxies.Networks(), Origins: c.AllowedOrigins, ReadGate: r.readGate, Ready: r.Health.Ready,
 		CheckTestGate: r.checkTestGate, IsTestChain: chains.IsTest, PublicURL: strings.TrimSuffix(c.PublicURL, "/"),
 		Limits:          api.Limits{Bytes: c.MaxUploadBytes, Duration: longest, Pixels: pixels},
-		MaxArchiveBytes: c.QuotaBytes, Ingest: c.Ingest(), AV1: c.AV1, StripeStandIn: c.Cards.IsStandIn(), Log: r.Log},
+		MaxArchiveBytes: c.QuotaBytes, Ingest: c.Ingest(), AV1: c.AV1, StripeStandIn: c.Cards.IsStandIn(),
+		Around: r.Restored.Answer, Log: r.Log},
 		api.Parts{
 			Videos: videos{r}, Posters: r.posters, Shows: r.shows,
 			Captions: texttrack.Tracks{Catalog: r.catalog, Setter: r.videos, Blobs: r.store, Keys: r.keys},
@@ -216,7 +217,7 @@ func (r *role) serveNodes(m *rest.Metrics) error {
 	content := &trialContent{role: r}
 	r.parts.OriginPath = content
 	s, err := edgeapi.New(edgeapi.Config{Listener: ln, TLS: certs, Around: func(h http.Handler) http.Handler {
-		return withSettings(r.Conf.Cluster.Zone, r.Conf.Chains, around(r.passedOn(h)))
+		return withSettings(r.Conf.Cluster.Zone, r.Conf.Chains, r.Restored.Answer(around(r.passedOn(h))))
 	}, Name: tlsutil.PeerName, IsEdge: tlsutil.IsEdge,
 		SignerOf: receipt.TrustedSigner(receipt.NewVerifier(r.Certs.Pool), r.Trust.Trusted), CheckLogin: logins.SignIn, LoginTTL: r.Conf.Origin.LoginTTL,
 		TrustsEdges: func() bool { return !r.Trust.UpgradeFinished() }, Log: r.Log},

@@ -68,6 +68,8 @@ func (s settable) IsLive() bool { return len(s.shows.Running()) > 0 }
 
 func (s settable) SiteName() string { return s.siteNamer()() }
 
+func (s settable) Refusal() error { return s.Restored.Refusal() }
+
 func (s settable) WhyNeeded(chain model.ChainID) string {
 	for _, v := range s.catalog.Gated() {
 		if slices.Contains(s.catalog.Parsed(v.Gate).Chains(), chain) {

@@ -49,7 +49,7 @@ func (r *role) buildPayers() error {
 		})
 		waker := r.indexes.Waker(chain.ID)
 		r.parts.AddService("waking "+chain.String()+" for payments", waker.Run)
-		p := payer.New(sender.Config{Chain: chain, Providers: failover, Signer: key, Wake: waker.Wake, Log: r.Log})
+		p := payer.New(sender.Config{Chain: chain, Providers: failover, Signer: key, Wake: waker.Wake, Refusal: r.Restored.Refusal(), Log: r.Log})
 		r.payers = append(r.payers, p)
 		senders[chain.ID] = p
 	}

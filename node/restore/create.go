@@ -21,6 +21,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/process/chown"
 	"github.com/streamgate/streamgate/internal/textfile"
+	"github.com/streamgate/streamgate/node/passive"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/ingest/upload"
 	"github.com/streamgate/streamgate/origin/store"
@@ -33,6 +34,10 @@ const pollEvery = 500 * time.Millisecond
 
 // Create asks the node for a backup, or makes it from the data folder if the node is stopped.
 func (v Verbs) Create(ctx context.Context, c conf.Config, watch func(cli.BackupProgress)) (cli.Backup, error) {
+	if reason := passive.Read(c).Reason(); reason != "" { // it would pass for the original's newest
+		return cli.Backup{}, fmt.Errorf("this restored copy makes no backups, because %s: run 'streamgate backup activate' first", reason)
+	}
+
 	b, err := askNode(ctx, c, watch)
 	if errors.Is(err, syscall.ECONNREFUSED) {
 		return v.stopped(ctx, c, watch)

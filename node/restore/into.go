@@ -23,6 +23,7 @@ import (
 	"github.com/streamgate/streamgate/internal/process/chown"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/internal/storage/objects"
+	"github.com/streamgate/streamgate/node/passive"
 	"github.com/streamgate/streamgate/origin/ingest/upload"
 	"github.com/streamgate/streamgate/origin/store"
 	"github.com/streamgate/streamgate/origin/transfer/backup"
@@ -67,7 +68,7 @@ func (v Verbs) Restore(ctx context.Context, from conf.Backup, o cli.RestoreOptio
 		}
 		return r, err
 	}
-	r = cli.Restored{Backup: cli.Backup(s.Summary()), Config: n.config, Problems: problems(missing), BackupsOff: !n.makesBackups,
+	r = cli.Restored{Backup: cli.Backup(s.Summary()), Config: n.config, Problems: problems(missing), BackupsOff: !n.makesBackups, Passive: n.whyPassive,
 		Hold: statusOf(store.Status{Hold: n.data.history.Held()}).Hold}
 	r.Backup.Node = string(n.conf.Node.Name) // those of origins that share a database have no node
 	return r, nil
@@ -91,6 +92,9 @@ type node struct {
 	files  []string        // and new folders, outside the data folder
 	theirs map[string]bool // settings of files that variables name
 	kept   []string        // files that existed
+
+	original   passive.Original
+	whyPassive string
 
 	makesBackups bool
 	newFolders   []string // for data and content
@@ -142,6 +146,7 @@ func (n *node) readConfig() (err error) {
 	if err := conf.Parse(n.yaml.Bytes(), &n.conf); err != nil {
 		return err
 	}
+	n.original = passive.OriginalOf(n.conf)
 	if n.dir != "" || n.embedded { // a copy must not change the data of the original
 		n.conf.Origin.DatabaseFile, n.conf.Origin.Content = "", conf.Content{}
 	}
@@ -284,6 +289,9 @@ func (n *node) finish() error {
 		return err
 	}
 	if err := n.settleBackups(); err != nil {
+		return err
+	}
+	if err := n.markRestored(); err != nil {
 		return err
 	}
 	b, err := conf.WriteChanged(n.conf)

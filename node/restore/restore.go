@@ -1,5 +1,5 @@
 // Package restore implements `streamgate backup`: it creates backups of nodes on this machine, and
-// lists, checks and restores them. It also implements `streamgate storage`, which brings back an older database.
+// lists, checks, restores and activates them. It also implements `streamgate storage`, which brings back an older database.
 package restore
 
 import (

@@ -35,6 +35,8 @@ type Node interface {
 	// WhyNeeded says what must change before a chain can be removed; empty if nobody would lose by that.
 	WhyNeeded(model.ChainID) string
 	SiteName() string
+	// Refusal is not nil on a restored copy that is passive.
+	Refusal() error
 
 	// Store keeps the settings durably.
 	Store(studio.Settings) error
@@ -82,6 +84,9 @@ func (s *Service) carryOut(ctx context.Context, c change) error {
 	const op = "node/settings.carryOut"
 	if !s.file.Origin.StudioSetup {
 		return fault.New(op, fault.Conflict, "this site is set up in its configuration file: the operator must set origin.studio_setup first")
+	}
+	if err := s.node.Refusal(); err != nil { // the tests send an email, and write to the bucket
+		return fault.Wrap(op, err)
 	}
 	if !s.changing.TryLock() {
 		return fault.New(op, fault.Conflict, "another change is being tested: try again in a moment")

@@ -39,6 +39,7 @@ func (n *fakeNode) Nodes(context.Context) ([]api.NodeFacts, error) {
 }
 func (n *fakeNode) IsLive() bool                   { return n.isLive }
 func (n *fakeNode) WhyNeeded(model.ChainID) string { return "" }
+func (n *fakeNode) Refusal() error                 { return nil }
 func (n *fakeNode) SiteName() string               { return "Yard" }
 func (n *fakeNode) Store(studio.Settings) error    { return n.note("store") }
 func (n *fakeNode) UseChains(conf.Config) error    { return n.note("chains") }

@@ -2,11 +2,13 @@ package watcher
 
 import (
 	"context"
+	"time"
 
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/chain/index"
 	"github.com/streamgate/streamgate/chain/watch"
+	"github.com/streamgate/streamgate/internal/obs/health"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/node"
 )
@@ -14,6 +16,9 @@ import (
 // indexCache is smaller than the default: queries are spread over the whole index, so that
 // caching helps little.
 const indexCache = 16 << 20
+
+// refusalLasts is how long a refused search for a wallet's tokens is reported.
+const refusalLasts = 15 * time.Minute
 
 // indexHolders builds an index of the holders on each chain. The indexes have their own database.
 // It can be deleted, because they can read everything from the chain again. An index that fails
@@ -33,12 +38,24 @@ func indexHolders(b *node.Base, parts *node.Parts, watchers []*watch.Watcher) (*
 		}
 		w.SeedReceivedTokens(x.ReceivedTokens)
 		w.SetSeedTip(x.Tip)
+		w.SetHints(b.TokensGiven)
+		parts.AddCheck(func() []health.Reason { return searchReasons(w) })
 		all = append(all, x)
 		parts.AddService("index of "+c.String(), survive(x.Run, func(err error) {
 			b.Log.Error("index stopped: delete the folder index and restart the node to rebuild it", zap.Stringer("chain", c), zap.Error(err))
 		}))
 	}
 	return index.NewSet(b.ParseGate, all...), nil
+}
+
+// searchReasons warns that viewers were refused while the index lacked the past of a contract.
+func searchReasons(w *watch.Watcher) []health.Reason {
+	if time.Since(w.SearchRefusedAt()) > refusalLasts {
+		return nil
+	}
+	return []health.Reason{{Code: "provider-ranges-short", Warning: true,
+		Says: "some holders cannot watch until the past of " + w.Chain().String() + " is indexed, because the provider returns logs of few blocks at a time",
+		Fix:  "Wait, or use a provider with longer ranges for a day"}}
 }
 
 // survive returns a service that reports its failure instead of stopping the node.

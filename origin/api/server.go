@@ -57,6 +57,8 @@ type Config struct {
 	Origins  []string     // pages that may call the API (CORS), for example https://studio.example
 	// Proxies may name the client in X-Forwarded-For, in PublicHandler only.
 	Proxies forwarded.Proxies
+	// Around, if it is not nil, wraps all routes.
+	Around func(http.Handler) http.Handler
 	// ReadGate checks a gate as a creator wrote it and returns it as it is stored. Its errors have
 	// JSON pointers into the creator's JSON.
 	ReadGate func(json.RawMessage) (json.RawMessage, error)
@@ -217,6 +219,9 @@ func New(cfg Config, parts Parts) (*Server, error) {
 		pages = allowOrigins(cfg.Origins).Handler(h)
 	}
 	h = s.allowLinks(h, pages)
+	if cfg.Around != nil {
+		h = cfg.Around(h)
+	}
 	s.handler = api.Wrap(fairshare.Handler(fairshare.New(maxRequests, 0), h))
 	return s, nil
 }

@@ -68,6 +68,9 @@ func (p *payment) maxCost() *big.Int {
 // The log gets the outcome, also if it knows that already.
 func (s *Sender) Resume(signed [][]byte, log model.PaymentLog) error {
 	const op = "chain/payer/sender.Resume"
+	if s.cfg.Refusal != nil { // it would be resent or replaced
+		return nil
+	}
 	if len(signed) == 0 {
 		return fault.New(op, fault.Corrupt, "a payment has no transaction")
 	}

@@ -57,6 +57,10 @@ type request struct {
 // transactions. Any other may pass.
 func (s *Sender) Send(ctx context.Context, call Call, log model.PaymentLog) error {
 	const op = "chain/payer/sender.Send"
+	if s.cfg.Refusal != nil {
+		return fault.Wrap(op, s.cfg.Refusal)
+	}
+
 	needs, err := s.estimate(ctx, call)
 	if err != nil {
 		return fault.Wrap(op, err)

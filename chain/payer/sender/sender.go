@@ -35,7 +35,9 @@ type Config struct {
 	// Wake keeps the chain's watchers from resting. It is called while a transaction is pending, and when providers begin
 	// to fail. It must not block, and may be nil.
 	Wake func()
-	Log  *zap.Logger
+	// Refusal, if it is not nil, is the answer to every Send. Such a Sender only reads, and resumes no payment.
+	Refusal error
+	Log     *zap.Logger
 }
 
 // Sender sends the transactions of one key on one chain. Call Run once; the other methods are safe for concurrent

@@ -50,6 +50,10 @@ func (i *incident) key(t model.EventType) string {
 
 // follow opens or closes the incident of a finding, and returns the check to show. It needs m.mu.
 func (m *Monitor) follow(f Finding, now time.Time) check.Check {
+	if f.Quiet {
+		return f.Check
+	}
+
 	open := m.openIncident(f.Name)
 	if f.Untried && f.State != check.Failing {
 		delete(m.streaks, f.Name)

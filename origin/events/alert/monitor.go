@@ -36,6 +36,8 @@ type Finding struct {
 	check.Check
 	// Untried is set while the work has had no chance to succeed, as after a start. An earlier failure then still counts.
 	Untried bool
+	// Quiet findings are shown, but begin and end no incident.
+	Quiet bool
 }
 
 // Source has the checks. Its methods are never called concurrently.

@@ -83,6 +83,7 @@ func (d *drill) replace(variables []string, args ...string) {
 	if _, errs, err := d.origin.run(restore...); err == nil || !strings.Contains(errs, "nothing was changed") {
 		d.t.Errorf("restoring over a node: %v: %s", err, errs)
 	}
+	d.origin.must("backup", "activate", "--config", d.origin.config())
 	d.origin.serve()
 	d.origin.commandsGoHere()
 	d.origin.trustedBy(d.c)

@@ -248,6 +248,9 @@ func TestSiteIsFinishedThroughTheAPIAndRestored(t *testing.T) {
 	if !chainIsBack || site.Mail.Source != setup.InStudio || site.Backups.Source != setup.Nowhere { // a copy makes no backups
 		t.Errorf("got %s", answer)
 	}
+	restored.want(503, "restored copy", "PUT", "/v1/setup/mail", mailEntry(""))
+	restored.must("backup", "activate", "--config", restored.config())
+	restored.awaitCheck("chain", "ok")
 	restored.want(200, "", "PUT", "/v1/setup/mail", mailEntry("")) // with the restored password
 
 	t.Log("a chain is removed only while no gate or link needs it")

@@ -123,6 +123,7 @@ func TestBackupsAndMigrationsKeepShows(t *testing.T) {
 	restored := filepath.Join(t.TempDir(), "restored")
 	run("backup", "restore", "--data", restored)
 	config = filepath.Join(restored, "streamgate.yaml")
+	run("backup", "activate", "--config", config)
 	origin.Args = []string{"serve", "--config", config}
 	noError(t, origin.Start())
 	check()

@@ -69,6 +69,7 @@ func TestARecordingInAV1OrdersAndPasskeysSurviveARestoreAndAMigration(t *testing
 	config := filepath.Join(d.Data, "origin-1.yaml")
 	run("backup", "create", "--config", config)
 	run("backup", "restore", "--data", restored)
+	run("backup", "activate", "--force", "--config", filepath.Join(restored, "streamgate.yaml")) // the original stops below
 	d.Reconfigure(t, "origin-1", func(s harness.Settings) {
 		raw, err := os.ReadFile(filepath.Join(restored, "streamgate.yaml"))
 		clear(s)

@@ -325,6 +325,7 @@ func (w *cardWorld) backUp() (restore func()) {
 	w.wantNoSecretsIn(backups.URL, dir)
 	return func() {
 		w.t.Helper()
+		w.run("backup", "activate", "--force", "--config", filepath.Join(dir, "streamgate.yaml")) // the original stops below
 		restored, err := conf.Load(filepath.Join(dir, "streamgate.yaml"), nil, nil)
 		w.must(err)
 		w.origin.Config.Node.DataDir = restored.Node.DataDir

@@ -38,6 +38,7 @@ func TestABackupWithEveryNewRecordIsRestoredAndMigratedWhole(t *testing.T) {
 	restored := filepath.Join(t.TempDir(), "restored")
 	s.command("backup", "create", "--config", s.originConfig())
 	s.command("backup", "restore", "--data", restored)
+	s.command("backup", "activate", "--force", "--config", filepath.Join(restored, "streamgate.yaml")) // the original stops below
 	s.Configure(t, "origin-1", func(c harness.Settings) {
 		clear(c)
 		s.must(yaml.Unmarshal(s.read(filepath.Join(restored, "streamgate.yaml")), &c))
