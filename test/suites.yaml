@@ -70,6 +70,10 @@ groups:
     about: "live shows: encoders, players, faults and the recording"
     includes: [test-live-cluster, test-live-players]
 
+  - name: test-accidents
+    about: "one server's first year: wrong clocks, damaged files, restores, a twin and new addresses; PGO=off"
+    includes: [test-accidents-server]
+
 suites:
   # What CI runs.
 
@@ -533,6 +537,12 @@ suites:
     tier: test-release
     needs: *browser
     run: test/release/setup/run.sh $RUN
+
+  - name: test-accidents-server
+    about: a site on one server through a year without power, wrong clocks, restores, a twin and new addresses; RUN=year, twin or moved; PGO=off
+    tier: test-release
+    needs: *browser
+    run: test/release/setup/run.sh ${RUN:-year twin moved}
 
   - name: test-rollouts
     about: good and bad releases by canary and blue-green, under browsers and ffmpeg; needs an idle machine; RUN=Bad

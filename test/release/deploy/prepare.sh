@@ -4,7 +4,7 @@
 
 missing=()
 for need in systemd-nspawn:systemd-container mmdebstrap:mmdebstrap ffmpeg:ffmpeg ip:iproute2 unbound:unbound \
-	dig:bind9-dnsutils dnssec-signzone:bind9-utils nft:nftables certutil:libnss3-tools; do
+	dig:bind9-dnsutils dnssec-signzone:bind9-utils nft:nftables certutil:libnss3-tools faketime:faketime; do
 	command -v "${need%:*}" >/dev/null || missing+=("${need#*:}")
 done
 if [ ${#missing[@]} -gt 0 ]; then

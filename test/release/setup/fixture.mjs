@@ -55,24 +55,31 @@ const callWorld = (...args) =>
 /** Calls a function of world.sh, such as set_records, open_ports, set_link or reboot_server. */
 export const world = (...args) => callWorld(...args).then(output);
 
-export const server = {
-  /** Runs commands in root's shell, with more variables. They may fail. @returns {Promise<Result>} */
-  attempt(commands, variables = {}) {
-    const assignments = Object.entries(variables).map((pair) => pair.join('='));
-    return callWorld('inside', ...assignments, 'bash', '--norc', '-euo', 'pipefail', '-c', `cd; ${commands}`);
-  },
-  /** Runs commands that must succeed, and returns their output. */
-  run: (commands, variables) => server.attempt(commands, variables).then(output),
-  /** Runs `streamgate … --json`. */
-  cli: (args) => server.run(`streamgate ${args} --json`).then(JSON.parse),
-  /** The checksums of the configuration and the keys. An invitation comes and goes. */
-  checksums: () =>
-    server.run(
-      'find /etc/streamgate /var/lib/streamgate/secrets -type f ! -name "*.invitation" -exec sha256sum {} + | sort',
-    ),
-  /** Where the scenario finds a file of the server. */
-  path: (file) => join(top, '1/root', file),
-};
+/** The machine with a number, which the world must have started. */
+export function machine(n) {
+  const m = {
+    /** Runs commands in root's shell, with more variables. They may fail. @returns {Promise<Result>} */
+    attempt(commands, variables = {}) {
+      const assignments = Object.entries(variables).map((pair) => pair.join('='));
+      const shell = ['bash', '--norc', '-euo', 'pipefail', '-c', `cd; ${commands}`];
+      return callWorld('at', String(n), 'inside', ...assignments, ...shell);
+    },
+    /** Runs commands that must succeed, and returns their output. */
+    run: (commands, variables) => m.attempt(commands, variables).then(output),
+    /** Runs `streamgate … --json`. */
+    cli: (args) => m.run(`streamgate ${args} --json`).then(JSON.parse),
+    /** The checksums of the configuration and the keys. An invitation comes and goes. */
+    checksums: () =>
+      m.run(
+        'find /etc/streamgate /var/lib/streamgate/secrets -type f ! -name "*.invitation" -exec sha256sum {} + | sort',
+      ),
+    /** Where the scenario finds a file of the machine. */
+    path: (file) => join(top, `${n}/root`, file),
+  };
+  return m;
+}
+
+export const server = machine(1);
 
 /** The only difference from the guide: Pebble takes the place of Let's Encrypt. */
 export const withPebble = { STREAMGATE_ACME_DIRECTORY: 'https://authority.example.net/dir' };

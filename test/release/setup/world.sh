@@ -16,6 +16,11 @@ resolvers=(203.0.113.53)
 authority_ip=203.0.113.80
 providers=providers.example.net providers_ip=198.51.100.10
 roots=$top/roots.pem
+devchain=bin/streamgate-devchain stand_ins=$built/providers
+if [ -n "${shifted:-}" ]; then # the folder of programs whose clocks can be shifted
+	devchain=$shifted/devchain stand_ins=$shifted/providers
+	export SHIFTED_CLOCK=$top/clock
+fi
 
 # Each call is a process of its own, so the process IDs are kept in a file.
 save_state() { declare -p nspawns leaders resolver_pids >"$top/state"; }
@@ -46,6 +51,11 @@ open_ports() {
 # set_link HOST up|down connects or disconnects a host.
 set_link() { ip link set "$1" "$2"; }
 
+# set_servers_clock DAYS puts the server so far from the real time, and set_worlds_clock the authority and the providers.
+set_servers_clock() { write_clock "$1" "$top/1/root/etc/shifted-clock"; }
+set_worlds_clock() { write_clock "$1" "$top/clock"; }
+write_clock() { printf %d $(($1 * 86400)) >"$2.new" && mv "$2.new" "$2"; }
+
 start_server() {
 	start_machine 1 "$server_ip"
 	open_ports
@@ -72,12 +82,27 @@ at() {
 	"${@:2}"
 }
 
+# move_machine N ADDRESS gives a running machine another address, as DHCP does.
+move_machine() {
+	ip -n "machine-$1" address flush dev eth0
+	ip -n "machine-$1" address add "$2/24" dev eth0
+	ip -n "machine-$1" route add default via "${2%.*}.254"
+}
+
+# add_machine N ADDRESS starts another server that has the package.
+add_machine() {
+	new_machine "$1" "${resolvers[0]}"
+	cp "$deb" "$work/root/root/"
+	start_machine "$1" "$2"
+	save_state
+}
+
+# open_all_ports N leaves a machine without a firewall.
+open_all_ports() { ip netns exec "machine-$1" nft flush ruleset; }
+
 # prepare_machines does step 1 of docs/deploy.md.
 prepare_machines() {
-	new_machine 2 "${resolvers[0]}"
-	cp "$deb" "$work/root/root/"
-	start_machine 2 "$(address 2)"
-	save_state
+	add_machine 2 "$(address 2)"
 
 	for n in 1 2; do
 		open_cluster_ports $n
@@ -88,8 +113,8 @@ prepare_machines() {
 # start_providers ADDRESS starts a chain on which this account has money, Stripe's stand-in and mail servers.
 start_providers() {
 	host providers $providers_ip "${resolvers[0]}"
-	ip netns exec providers bin/streamgate-devchain --block-time 1s --fund "$1" >"$top/chain.log" 2>&1 &
-	SSL_CERT_FILE=$roots ip netns exec providers "$built/providers" -cert "$top/providers.pem" -key "$top/providers.key" >"$top/providers.log" 2>&1 &
+	ip netns exec providers "$devchain" --block-time 1s --fund "$1" >"$top/chain.log" 2>&1 &
+	SSL_CERT_FILE=$roots ip netns exec providers "$stand_ins" -cert "$top/providers.pem" -key "$top/providers.key" >"$top/providers.log" 2>&1 &
 	await 60 "the providers" ip netns exec providers curl --fail --cacert "$roots" "https://chain.$providers"
 }
 
@@ -112,6 +137,7 @@ trust_in_browser() {
 # run_scenario FILE builds everything, and runs the file on a viewer's computer.
 run_scenario() {
 	mkdir "$top"
+	[ -z "${shifted:-}" ] || set_worlds_clock -365
 	make_internet
 	manage_domain "$(records)"
 	# Without shuffling, the viewer always tries the nearest edge first.
@@ -122,6 +148,7 @@ run_scenario() {
 
 	new_machine 1 "${resolvers[0]}"
 	cp "$deb" "$work/root/root/"
+	[ -z "${shifted:-}" ] || { cp "$shifted/streamgate" "$work/root/root/"; set_servers_clock -365; }
 	start_server
 
 	host viewer 203.0.113.7 "${resolvers[0]}"
