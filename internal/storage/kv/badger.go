@@ -11,6 +11,7 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/storage/kv/inspect"
 )
 
 // gcInterval is how often Run collects garbage in the value log.
@@ -28,13 +29,14 @@ const (
 
 // badgerEngine is the embedded Engine.
 type badgerEngine struct {
-	db *badger.DB
+	db      *badger.DB
+	witness *inspect.Witness // nil unless commits are synced
 	// mayWrite returns an error if the disk has no room for garbage collection, which writes before it
 	// frees anything.
 	mayWrite func() error
 }
 
-func openBadger(cfg Config, log *zap.Logger) (*badger.DB, error) {
+func openBadger(cfg Config, log *zap.Logger) (*badgerEngine, error) {
 	opts := badger.DefaultOptions(cfg.Dir).
 		WithSyncWrites(cfg.Sync).
 		WithLogger(badgerLog{log.Named("badger").Sugar()}).
@@ -55,16 +57,31 @@ func openBadger(cfg Config, log *zap.Logger) (*badger.DB, error) {
 	if cfg.Dir == "" {
 		opts = opts.WithInMemory(true).WithValueThreshold(maxMemoryValue)
 	}
-	if cfg.Bulk {
-		if err := checkTables(cfg.Dir); err != nil {
-			return nil, err
-		}
+
+	var err error
+	switch {
+	case cfg.Bulk:
+		err = checkTables(cfg.Dir)
+	case cfg.Dir != "":
+		err = prepare(cfg.Dir, log)
 	}
+	if err != nil {
+		return nil, err
+	}
+
 	db, err := badger.Open(opts)
 	if err != nil {
 		return nil, fault.As("internal/storage/kv.Open", fault.Unavailable, fmt.Errorf("folder %q: %w", cfg.Dir, err))
 	}
-	return db, nil
+
+	engine := &badgerEngine{db: db}
+	if cfg.Sync && cfg.Dir != "" {
+		engine.witness, err = inspect.NewWitness(cfg.Dir, db.MaxVersion())
+		if err != nil {
+			return nil, fault.As("internal/storage/kv.Open", fault.Unavailable, errors.Join(err, db.Close()))
+		}
+	}
+	return engine, nil
 }
 
 // memtable returns the memtable size for transactions of up to commit bytes. Badger limits them to
@@ -81,9 +98,17 @@ func (b *badgerEngine) ViewAll(fn func(Reader) error) error { return b.View(fn) 
 
 // Update implements Engine.
 func (b *badgerEngine) Update(fn func(Writer) error) error {
-	err := b.db.Update(func(t *badger.Txn) error { return fn((*badgerTxn)(t)) })
+	var w badgerWriter
+	err := b.db.Update(func(t *badger.Txn) error {
+		w.badgerTxn = (*badgerTxn)(t)
+		return fn(&w)
+	})
 	if errors.Is(err, badger.ErrConflict) {
 		return ErrConflict
+	}
+
+	if err == nil && w.hasWritten {
+		b.witness.Committed()
 	}
 	return err
 }
@@ -98,15 +123,19 @@ func (b *badgerEngine) Run(ctx context.Context) error {
 			return nil
 		case <-tick.C:
 			for ctx.Err() == nil && b.mayWrite() == nil && b.db.RunValueLogGC(gcRatio) == nil {
+				b.witness.Suspend()
 			}
 		}
 	}
 }
 
 // Close implements Engine.
-func (b *badgerEngine) Close() error { return b.db.Close() }
+func (b *badgerEngine) Close() error {
+	_ = b.witness.Close() // it buffers nothing, and Badger deletes its file
+	return b.db.Close()
+}
 
-// badgerTxn is a Writer.
+// badgerTxn is a Reader.
 type badgerTxn badger.Txn
 
 // Get implements Reader.
@@ -121,19 +150,29 @@ func (t *badgerTxn) Get(key []byte) (Row, error) {
 	return badgerRow{item}, nil
 }
 
+// badgerWriter is a Writer.
+type badgerWriter struct {
+	*badgerTxn
+	hasWritten bool // otherwise its commit gets no version
+}
+
 // Put implements Writer.
-func (t *badgerTxn) Put(key, value []byte, format byte, expires time.Time) error {
+func (w *badgerWriter) Put(key, value []byte, format byte, expires time.Time) error {
 	e := badger.NewEntry(key, value).WithMeta(format)
 	if !expires.IsZero() {
 		e.ExpiresAt = uint64(expires.Unix()) + 1 // rounded up: a nonce that expired early could be used twice
 	}
-	return tooLarge((*badger.Txn)(t).SetEntry(e))
+	return w.wrote((*badger.Txn)(w.badgerTxn).SetEntry(e))
 }
 
 // Delete implements Writer.
-func (t *badgerTxn) Delete(key []byte) error { return tooLarge((*badger.Txn)(t).Delete(key)) }
+func (w *badgerWriter) Delete(key []byte) error {
+	return w.wrote((*badger.Txn)(w.badgerTxn).Delete(key))
+}
 
-func tooLarge(err error) error {
+// wrote notes the outcome of a write, and classifies its error.
+func (w *badgerWriter) wrote(err error) error {
+	w.hasWritten = w.hasWritten || err == nil
 	if errors.Is(err, badger.ErrTxnTooBig) {
 		return fault.As("internal/storage/kv.Update", fault.TooLarge, err)
 	}

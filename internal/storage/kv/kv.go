@@ -1,5 +1,5 @@
 // Package kv is a node's key-value store with named buckets: an embedded Badger v4, or another
-// Engine. No other package imports Badger.
+// Engine. Only this package and those below it import Badger.
 //
 // With Config.Sync, every commit is on disk before the call returns. The catalog and the
 // journals depend on that; caches do not use it. All methods are safe for concurrent use.
@@ -62,7 +62,7 @@ type writes struct {
 func newWrites() *writes { return &writes{failed: make(chan struct{}, 1)} }
 
 // Open opens or creates the database in cfg.Dir. It fails with Unavailable if another process
-// uses the folder or the disk is full.
+// uses the folder or the disk is full, and with Corrupt, having changed nothing, if a file is damaged.
 func Open(cfg Config) (*DB, error) {
 	log := cfg.Log
 	if log == nil {
@@ -85,7 +85,8 @@ func Open(cfg Config) (*DB, error) {
 	if err != nil {
 		return nil, err
 	}
-	db.engine = &badgerEngine{db: opened, mayWrite: func() error { return db.checkSpace("internal/storage/kv.Run", db.reserve/deleteShare) }}
+	opened.mayWrite = func() error { return db.checkSpace("internal/storage/kv.Run", db.reserve/deleteShare) }
+	db.engine = opened
 	return db, nil
 }
 
