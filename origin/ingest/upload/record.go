@@ -13,11 +13,12 @@ import (
 )
 
 // An upload in the staging folder is `<id>.json`, the record, and `<id>/<name>`, the bytes under a second random name.
-// `<id>.mark` holds the offset from which the bytes have no verified checksum yet. The record is written last and
-// deleted first, so a folder without a record is left from a crash.
+// `<id>.mark` holds the offset from which the bytes have no verified checksum yet. The record is written before any
+// bytes, and renamed to `<id>.removed` while they are deleted. So no crash leaves bytes without either.
 const (
-	recordSuffix = ".json"
-	markSuffix   = ".mark"
+	recordSuffix  = ".json"
+	markSuffix    = ".mark"
+	removedSuffix = ".removed"
 )
 
 // record is what is stored about an upload. Only Video, Handed, Outcome and SettledAt change during its life.

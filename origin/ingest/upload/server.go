@@ -102,6 +102,12 @@ func New(cfg Config, events Events, metrics *Metrics) (*Server, error) {
 		defer cancel()
 		return s, fault.Wrap(op, s.restore(ctx))
 	}
+
+	for path, reason := range Damaged(cfg.Dir) {
+		cfg.Log.Error("damaged file ignored", zap.String("file", path), zap.String("reason", reason),
+			zap.String("see", "docs/runbooks/damaged-files.md#uploads"))
+	}
+
 	records, broken, err := disk.load()
 	if err != nil {
 		return nil, fault.As(op, fault.Unavailable, err)

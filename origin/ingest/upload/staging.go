@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
+	"syscall"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
@@ -97,12 +98,19 @@ func (s *staging) remove(id string) error {
 	if err := s.copies.forget(id, true); err != nil {
 		return err
 	}
-	for _, name := range []string{id + recordSuffix, id + markSuffix} {
-		if err := s.root.Remove(name); err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return err
-		}
+
+	err := s.root.Rename(id+recordSuffix, id+removedSuffix)
+	if errors.Is(err, syscall.ENOSPC) { // a longer name can need a block, and this deletion may be what frees one
+		err = s.root.Remove(id + recordSuffix)
 	}
-	return errors.Join(s.syncDir("."), s.root.RemoveAll(id))
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+
+	if err := errors.Join(s.syncDir("."), s.root.RemoveAll(id+markSuffix), s.root.RemoveAll(id)); err != nil {
+		return err
+	}
+	return s.root.RemoveAll(id + removedSuffix)
 }
 
 func (s *staging) syncDir(name string) error {
@@ -115,7 +123,7 @@ func (s *staging) syncDir(name string) error {
 
 // load reads all records and deletes what a crash left behind. Records that cannot be read are returned by file name
 // and left for an operator: the disk is damaged, because records are written atomically, or they were written by a
-// later release.
+// later release. Bytes whose record is missing are left too.
 func (s *staging) load() (records []record, broken map[string]error, err error) {
 	entries, err := os.ReadDir(s.dir)
 	if err != nil {
@@ -123,6 +131,10 @@ func (s *staging) load() (records []record, broken map[string]error, err error) 
 	}
 	known, broken := map[string]bool{}, map[string]error{}
 	for _, e := range entries {
+		if hasLostRecord(s.dir, e.Name()) {
+			known[e.Name()] = true
+		}
+
 		id, is := strings.CutSuffix(e.Name(), recordSuffix)
 		if !is {
 			continue
