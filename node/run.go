@@ -36,6 +36,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/obs"
+	"github.com/streamgate/streamgate/node/damage"
 )
 
 // Role is a job that a node can have in the cluster.
@@ -153,6 +154,10 @@ func assemble(ctx context.Context, settings *reloader, log *zap.Logger, version 
 	if err := checkRoles(c.Roles, roles); err != nil {
 		return nil, err
 	}
+	if err := damage.Find(c).Resolve(log); err != nil { // before anything is opened, so that a refusal changes nothing
+		return nil, err
+	}
+
 	for _, r := range roles {
 		if r.Settings == nil || !c.Has(r.Name) {
 			continue
@@ -188,6 +193,10 @@ func assemble(ctx context.Context, settings *reloader, log *zap.Logger, version 
 			return nil, err
 		}
 	}
+	if err := damage.Remember(file); err != nil { // a node also starts with a full disk
+		log.Warn("inventory of the data folder not updated", zap.Error(err))
+	}
+
 	n := &node{Base: base, parts: parts}
 	n.addReload(settings)
 	if err := n.addCommon(); err != nil {

@@ -28,7 +28,8 @@ func Check(ctx context.Context, c conf.Config) []cli.Finding {
 		return checkOutside(ctx, c)
 	}
 
-	c, unread := studio.Effective(c)
+	file := c
+	c, unread := studio.Effective(file)
 	out := []cli.Finding{
 		checkLog(c), checkDataFolder(c.Node), checkClock(c),
 		checkSecret("gossip key", c.Cluster.GossipKey), checkSecret("cluster secret", c.Cluster.Secret),
@@ -84,7 +85,9 @@ func Check(ctx context.Context, c conf.Config) []cli.Finding {
 		out = append(out, checkRegions(ctx, c)...)
 		site = checkSite(ctx, c, out)
 	}
-	return append(addPermissions(ctx, c, append(nameSettings(out), checkSettings(c)...)), site...)
+
+	out = addPermissions(ctx, c, append(nameSettings(out), checkSettings(c)...))
+	return append(addDamage(file, out), site...)
 }
 
 // checkStudioSetup reports entries from the studio that the node cannot read, or ignores.
@@ -112,7 +115,7 @@ func checkOutside(ctx context.Context, c conf.Config) []cli.Finding {
 	if isRunning(ctx, c) {
 		ownPorts(out)
 	}
-	return addPermissions(ctx, c, append(nameSettings(out), checkSettings(c)...))
+	return addDamage(c, addPermissions(ctx, c, append(nameSettings(out), checkSettings(c)...)))
 }
 
 func good(check, format string, args ...any) cli.Finding {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/conf"
+	"github.com/streamgate/streamgate/node/damage"
 )
 
 const (
@@ -25,3 +26,5 @@ func checkWorker(context.Context) []cli.Finding {
 func checkChains(context.Context, []conf.Chain) []cli.Finding {
 	return []cli.Finding{bad("watcher role", useFull, missing)}
 }
+
+func damagedUploads(conf.Config) damage.Problems { return nil }

@@ -4,6 +4,8 @@ package doctor
 
 import (
 	"context"
+	"maps"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -11,8 +13,11 @@ import (
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	"github.com/streamgate/streamgate/internal/textfile"
+	"github.com/streamgate/streamgate/node/damage"
+	"github.com/streamgate/streamgate/origin/ingest/upload"
 	"github.com/streamgate/streamgate/origin/media/crypt"
 	"github.com/streamgate/streamgate/origin/media/encode"
 	"github.com/streamgate/streamgate/origin/media/sandbox"
@@ -126,4 +131,17 @@ func checkSandbox(ctx context.Context) cli.Finding {
 		return good("sandbox", "%s, because this machine does not allow more: %v", box.Isolation(), why)
 	}
 	return good("sandbox", "%s", box.Isolation())
+}
+
+// damagedUploads returns what an origin logs when it opens its uploads. Shared origins fetch theirs from the bucket.
+func damagedUploads(c conf.Config) (found damage.Problems) {
+	if !c.Has(model.OriginRole) || c.Origin.DatabaseFile != "" {
+		return nil
+	}
+
+	reasons := upload.Damaged(filepath.Join(c.Node.DataDir, "uploads"))
+	for _, path := range slices.Sorted(maps.Keys(reasons)) {
+		found = append(found, damage.Problem{Path: path, Reason: reasons[path], Outcome: damage.Warns, Section: "uploads"})
+	}
+	return found
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/streamgate/streamgate/internal/obs"
 	"github.com/streamgate/streamgate/internal/process/chown"
 	"github.com/streamgate/streamgate/internal/storage/kv"
+	"github.com/streamgate/streamgate/node/damage"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/ingest/upload"
 	"github.com/streamgate/streamgate/origin/store"
@@ -24,6 +25,10 @@ import (
 
 // stopped moves an origin that does not run.
 func stopped(ctx context.Context, c conf.Config, to migrate.Target, dryRun bool, report func(migrate.Progress)) (st migrate.Status, err error) {
+	if err := damage.Find(c).Err(); err != nil {
+		return st, err
+	}
+
 	state, err := migrate.ReadState(c.Node.DataDir)
 	if err != nil || state.Moved() {
 		return migrate.Status{State: migrate.Done, Summary: &state.Summary, Target: &state.Target}, err

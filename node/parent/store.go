@@ -24,6 +24,7 @@ import (
 	"github.com/streamgate/streamgate/internal/process/machine"
 	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/internal/storage/filelock"
+	"github.com/streamgate/streamgate/node/damage"
 )
 
 // releasesFolder is in the data folder.
@@ -111,6 +112,10 @@ func (s *store) path(id string) string { return filepath.Join(s.dir, id, program
 
 // load reads the state, and forgets programs that are gone or unusable.
 func (s *store) load() error {
+	if err := damage.FindInReleases(s.dir).Resolve(s.log); err != nil {
+		return err
+	}
+
 	file := filepath.Join(s.dir, stateFile)
 	raw, err := os.ReadFile(file)
 	if errors.Is(err, fs.ErrNotExist) {

@@ -21,6 +21,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/process/chown"
 	"github.com/streamgate/streamgate/internal/textfile"
+	"github.com/streamgate/streamgate/node/damage"
 	"github.com/streamgate/streamgate/node/passive"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/ingest/upload"
@@ -121,6 +122,9 @@ func localAddress(addr string) string {
 func (v Verbs) stopped(ctx context.Context, c conf.Config, watch func(cli.BackupProgress)) (b cli.Backup, err error) {
 	log, err := logger()
 	if err != nil {
+		return b, err
+	}
+	if err := damage.Find(c).Err(); err != nil {
 		return b, err
 	}
 	if err := migrate.Settings(&c); err != nil {

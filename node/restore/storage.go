@@ -20,6 +20,7 @@ import (
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/internal/storage/kv/postgres"
 	"github.com/streamgate/streamgate/internal/textfile"
+	"github.com/streamgate/streamgate/node/damage"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/store"
 	"github.com/streamgate/streamgate/origin/transfer/migrate"
@@ -159,6 +160,9 @@ func withStorage(c conf.Config, fn func(*data) error) error {
 func (d *data) openRows(ctx context.Context, write bool) (err error) {
 	if d.conf.Origin.DatabaseFile != "" {
 		return d.connect(ctx, write)
+	}
+	if err := damage.Find(d.conf).Err(); err != nil {
+		return err
 	}
 	if _, err := os.Stat(filepath.Join(d.conf.Node.DataDir, "blobs")); err != nil {
 		return fmt.Errorf("%s contains no origin data: %w", d.conf.Node.DataDir, err)

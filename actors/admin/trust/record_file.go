@@ -84,7 +84,7 @@ func Open(cfg Config) (*Store, error) {
 func read(name string, raw []byte) (Record, error) {
 	const op = "actors/admin/trust.read"
 	corrupt := func(err error) error {
-		return fault.As(op, fault.Corrupt, fmt.Errorf("trust record %q: %w; copy the file of another node", name, err))
+		return fault.As(op, fault.Corrupt, fmt.Errorf("trust record %q: %w (see docs/runbooks/damaged-files.md#trustjson)", name, err))
 	}
 	var of struct{ Format int }
 	if err := json.Unmarshal(raw, &of); err != nil {

@@ -14,6 +14,7 @@ import (
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/storage/compat"
+	"github.com/streamgate/streamgate/internal/storage/inventory"
 )
 
 const (
@@ -55,7 +56,12 @@ func (s Settings) Write(c conf.Config) error {
 	if err != nil {
 		return err
 	}
-	return conf.WriteSecret(Path(c), sealed)
+	if err := conf.WriteSecret(Path(c), sealed); err != nil {
+		return err
+	}
+
+	_ = inventory.Add(Path(c)) // the settings are stored, and the next start tries again
+	return nil
 }
 
 // Seal encrypts the settings with a key that derives from the node's master key.

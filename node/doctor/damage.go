@@ -1,0 +1,40 @@
+package doctor
+
+import (
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/streamgate/streamgate/internal/cli"
+	"github.com/streamgate/streamgate/internal/conf"
+	"github.com/streamgate/streamgate/node/damage"
+)
+
+// addDamage adds what a start would find in the node's files. The configuration is that of the file.
+func addDamage(c conf.Config, all []cli.Finding) []cli.Finding {
+	const what = "stored files"
+	problems := slices.Concat(damage.Find(c), damagedUploads(c))
+	if c.Node.StagedUpgrades {
+		problems = append(problems, damage.FindInReleases(filepath.Join(c.Node.DataDir, "releases"))...)
+	}
+	if len(problems) == 0 {
+		return append(all, good(what, "no damage found"))
+	}
+
+	// Other checks advise making a new key, which would lose the data that the old one protects.
+	all = slices.DeleteFunc(all, func(f cli.Finding) bool {
+		return !f.OK && slices.ContainsFunc(problems, func(p damage.Problem) bool { return strings.Contains(f.Says, p.Path) })
+	})
+
+	for _, p := range problems {
+		switch p.Outcome {
+		case damage.Stops:
+			all = append(all, bad(what, "the node does not start like this: see "+p.Remedy(), "%s", p))
+		case damage.Rebuilds:
+			all = append(all, warn(what, "the node rebuilds it at its next start", "%s", p))
+		case damage.Warns:
+			all = append(all, warn(what, "see "+p.Remedy(), "%s", p))
+		}
+	}
+	return all
+}
