@@ -19,7 +19,7 @@ export GOFLAGS
 export GOWORK := $(shell deploy/quic/workspace.sh --path)
 
 # Packages whose tests run whole clusters. They have suites of their own.
-export CLUSTER_TESTS := /test/(e2e|release|interop/(monitoring|proxy|cdn)|faults/(apimodel|mail|networks|openingnight|payments))
+export CLUSTER_TESTS := /test/(e2e|release|interop/(monitoring|proxy|cdn)|faults/(accidents|apimodel|mail|networks|openingnight|payments))
 
 .PHONY: demo dev-web build install quick check test test-all test-release lint generate web docs-site package setup clean
 .PHONY: help help-all workspace setup-demo build-edge $(BIN)/streamgate $(BIN)/streamgate-devchain $(RUNNER)

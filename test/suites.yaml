@@ -414,6 +414,14 @@ suites:
       test/faults/chaos/run.sh -n 10 -seed 1 -bite
       test/faults/chaos/run.sh -outage 20s
 
+  - name: test-accidents-files
+    about: each kind of stored file is emptied, truncated and removed, after a stop and after kill -9; SEED=n
+    tier: test-release
+    needs: [setup, build]
+    machine: idle
+    once: true
+    run: go test -vet=off -count=1 -timeout 20m -v ./test/faults/accidents -run TestDamagedFiles -seed "${SEED:-1}"
+
   - name: test-reorg
     about: 600 random operations, and 400 on ten chains at once; a minute
     tier: test-all
