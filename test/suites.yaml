@@ -72,7 +72,7 @@ groups:
 
   - name: test-accidents
     about: "one server's first year: wrong clocks, damaged files, restores, a twin and new addresses; PGO=off"
-    includes: [test-accidents-server]
+    includes: [test-accidents-server, test-accidents-files]
 
 suites:
   # What CI runs.
