@@ -44,6 +44,11 @@ func boundProfile(p model.PassProfile) bindings.PassCollectionProfile {
 		Owner: common.Address(p.Owner), RoyaltyBps: p.RoyaltyBps}
 }
 
+func plainProfile(p bindings.PassCollectionProfile) model.PassProfile {
+	return model.PassProfile{Description: p.Description, Image: p.Image, Link: p.Link,
+		Owner: model.Address(p.Owner), RoyaltyBps: p.RoyaltyBps}
+}
+
 // SetProfileData encodes the call that replaces the profile of a collection.
 func SetProfileData(p model.PassProfile) []byte {
 	return bindings.NewPassCollection().PackSetProfile(boundProfile(p))
@@ -55,8 +60,7 @@ func ProfileCall() []byte { return bindings.NewPassCollection().PackProfile() }
 // ProfileOf decodes the result of ProfileCall.
 func ProfileOf(result []byte) (model.PassProfile, error) {
 	p, err := bindings.NewPassCollection().UnpackProfile(result)
-	return model.PassProfile{Description: p.Description, Image: p.Image, Link: p.Link, Owner: model.Address(p.Owner),
-		RoyaltyBps: p.RoyaltyBps}, fault.As("chain/operator.ProfileOf", fault.Corrupt, err)
+	return plainProfile(p), fault.As("chain/operator.ProfileOf", fault.Corrupt, err)
 }
 
 // DeployCollection deploys a collection by CREATE2, and before it the implementation if the chain lacks that.

@@ -116,3 +116,33 @@ const (
 	MaxPassDescription = 300 // characters
 	MaxRoyaltyBps      = 2500
 )
+
+// PassContract is what the contract of a collection says about itself.
+type PassContract struct {
+	Name, Symbol string
+	Profile      *PassProfile // nil for the contract of releases up to 0.4
+}
+
+// PassDeployment is a mined transaction that has asked the CREATE2 deployer for a collection.
+type PassDeployment struct {
+	Contract    Address
+	Transaction string
+	Sender      Address // need not be the admin that the code names
+	Salt        Hash
+	Code        []byte
+	Link        string // in the code's profile
+	Time        time.Time
+}
+
+// DeploymentSearch asks for the deployments of collections in a range of blocks, which includes both ends.
+type DeploymentSearch struct {
+	Contract     Address // zero for all whose first admin is the operator's key
+	Since, Until uint64
+	MaxRequests  int
+}
+
+// DeploymentLog says in which block a contract was made. Anybody can emit such a log, so it proves nothing.
+type DeploymentLog struct {
+	Contract Address
+	Block    uint64
+}

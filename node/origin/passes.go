@@ -17,6 +17,7 @@ import (
 	"github.com/streamgate/streamgate/origin/api/shop"
 	"github.com/streamgate/streamgate/origin/shop/label"
 	"github.com/streamgate/streamgate/origin/shop/passes"
+	"github.com/streamgate/streamgate/origin/shop/passes/adoption"
 	"github.com/streamgate/streamgate/origin/shop/paymonitor"
 )
 
@@ -40,8 +41,11 @@ func (r *role) buildPasses(labels *label.Store) (err error) {
 	if cfg.Admin, err = r.Conf.Origin.Claims.SecondAdmin(); err != nil {
 		return err
 	}
+	cfg.Checkpoints = r.rows.Bucket("sponsor") // the ledger reads only its own prefixes
+	cfg.Finders = map[model.ChainID]adoption.Finder{}
 	for _, p := range r.payers {
 		cfg.Payers[p.Chain()] = passPayer{p}
+		cfg.Finders[p.Chain()] = p
 		cfg.Chains = append(cfg.Chains, p.Chain())
 	}
 	if r.passes, err = passes.New(cfg); err != nil {

@@ -98,6 +98,7 @@ var sameCalls = []struct{ rpc, route, body, message string }{
 	{"PassService.CreatePasses", "POST /v1/passes", `{"name":"Crew","supply":50}`, `{"name":"Crew","supply":50}`},
 	{"PassService.ListPasses", "GET /v1/passes", ``, `{}`},
 	{"PassService.RetryPasses", "POST " + undeployedPath + ":retry", ``, `{"contract":"` + undeployed + `"}`},
+	{"PassService.AdoptPasses", "POST /v1/passes:adopt", `{"contract":"` + crew + `"}`, `{"contract":"` + crew + `"}`},
 	{"PassService.GivePasses", "POST " + crewPath + ":give", `{"wallets":["` + ada + `"]}`,
 		`{"contract":"` + crew + `","wallets":["` + ada + `"]}`},
 	{"PassService.ListGivenPasses", "GET " + crewPath + "/wallets", ``, `{"contract":"` + crew + `"}`},

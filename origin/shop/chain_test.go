@@ -22,7 +22,7 @@ const mintCost = 10
 
 // chain simulates one collection. It is a passes.Payer and a sponsor.Sender.
 type chain struct {
-	passes.Payer // it has no sales and no profiles
+	passes.Payer // it has no sales, and sets no profiles
 	sponsor.Sender
 	now  func() time.Time
 	sent sync.Map // by raw transaction: a function that mines it once, and returns its outcome
@@ -35,6 +35,7 @@ type chain struct {
 	outage  error // of all reads
 	reads   int
 	burnt   []string
+	profile *model.PassProfile // nil unless a test sets one
 }
 
 // set changes the chain, as somebody other than the origin does.
@@ -146,8 +147,10 @@ func (*chain) Funds() model.Funds {
 	return model.Funds{Balance: big.NewInt(1e18), Reserve: new(big.Int), MintCost: big.NewInt(mintCost), ReadAt: time.Now()}
 }
 
-func (*chain) Roles(_ context.Context, _ model.Address, all ...model.Address) (map[model.Address]model.PassRoles, error) {
-	return map[model.Address]model.PassRoles{all[0]: {}}, nil
+func (c *chain) Roles(_ context.Context, _ model.Address, all ...model.Address) (map[model.Address]model.PassRoles, error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return map[model.Address]model.PassRoles{all[0]: {Profile: c.profile}}, nil
 }
 
 func (c *chain) History(context.Context, model.Address, string, model.BlockRef) (model.PassHistory, error) {

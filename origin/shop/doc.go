@@ -20,6 +20,9 @@
 // A claim link (passes.Orders, passes.Claims) and a gift (passes.Holders) begin at step 3. A sale for coins
 // (passes.Sales) is a contract that mints by itself.
 //
+// After a restore, settle has passes/adoption bring back a collection that the database lacks. The order then takes the
+// same steps, and step 3 finds its pass on the chain.
+//
 // Every step stores what is wanted before it acts, and can be repeated. Package due runs what waits and retries it, and
 // paymonitor warns when the operator's money runs low.
 //

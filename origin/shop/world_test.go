@@ -26,6 +26,7 @@ import (
 	"github.com/streamgate/streamgate/origin/media/crypt"
 	"github.com/streamgate/streamgate/origin/shop/cards"
 	"github.com/streamgate/streamgate/origin/shop/passes"
+	"github.com/streamgate/streamgate/origin/shop/passes/adoption"
 	"github.com/streamgate/streamgate/origin/shop/sponsor"
 )
 
@@ -61,6 +62,8 @@ type world struct {
 	passes                         *passes.Service
 	cards                          *cards.Service
 	stop                           func()
+	// finders may also have other chains, which have no passes. It is nil unless a test loses the collection.
+	finders map[model.ChainID]adoption.Finder
 
 	wallets       atomic.Int32
 	stripeIsDown  atomic.Bool
@@ -107,9 +110,14 @@ func (w *world) openLedger(stored *rows) {
 func (w *world) start() {
 	secrets, err := crypt.NewSealer(make([]byte, 32), "stripe")
 	w.must(err)
-	w.passes, err = passes.New(passes.Config{Payers: map[model.ChainID]passes.Payer{chainID: w.chain}, Chains: []model.ChainID{chainID},
+	payers := map[model.ChainID]passes.Payer{}
+	for id := range w.finders {
+		payers[id] = &chain{now: w.stripe.Now}
+	}
+	payers[chainID] = w.chain
+	w.passes, err = passes.New(passes.Config{Payers: payers, Chains: slices.Sorted(maps.Keys(payers)), Finders: w.finders, Checkpoints: w.ledgerRows,
 		Ledger: w.ledger, Limits: sponsor.NewLimits(1, 1), Store: w.passRows, Records: w.recordRows,
-		Key: []byte("key"), Tell: w.record, Log: zap.NewNop()})
+		Key: []byte("key"), Tell: w.record, Log: zap.NewNop(), PublicURL: "https://localhost"})
 	w.must(err)
 	w.cards, err = cards.Open(cards.Config{Store: w.cardRows, Passes: w.passes, Secrets: secrets, Key: []byte("key"),
 		APIURL: "http://localhost", Transport: transport(w.callStripe), PublicURL: "https://localhost", PollInterval: cmp.Or(w.poll, day),

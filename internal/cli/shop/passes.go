@@ -55,7 +55,7 @@ the operator's key signs and pays, within its daily limit.`,
 
 	wallets := kit.ListCmd(api, &cobra.Command{Use: "wallets CONTRACT", Short: "List the status of each pass", Args: cobra.ExactArgs(1),
 		Example: "  streamgate passes wallets 0xe7f1…"}, "/v1/passes/%s/wallets", "wallets", "token_id", "wallet", "state", "detail")
-	parent.AddCommand(create, passesRetryCmd(api), passesGiveCmd(api), passesListCmd(api), wallets,
+	parent.AddCommand(create, passesRetryCmd(api), passesAdoptCmd(api), passesGiveCmd(api), passesListCmd(api), wallets,
 		passesHoldersCmd(api), passesRenewCmd(api), passesTakeBackCmd(api), passesReplaceCmd(api),
 		passesLinkCmd(api), passesLinksCmd(api), passesCancelCmd(api), passesOrdersCmd(api),
 		passesSellCmd(api), passesSalesCmd(api), passesEndSaleCmd(api), passesOfferCmd(api),

@@ -46,6 +46,8 @@ func (s *Handlers) AccountRoutes() []rest.Route {
 		{Pattern: "GET /v1/passes/{contract}", Scope: account.VideosRead, Handle: with(s.passOf, s.getPass)},
 		// Editors and operators both need it, and it names nobody.
 		{Pattern: "GET /v1/payments", Scope: account.VideosRead, Handle: s.getPayments},
+		// passes_adopt.go. Another site may share the paying key, so only owners decide.
+		{Pattern: "POST /v1/passes:adopt", Scope: account.PeopleWrite, Handle: s.unrestricted(s.adoptPasses), Action: "passes.adopt"},
 		// passes_profile.go
 		{Pattern: "POST /v1/passes/{contract}:setProfile", Scope: account.VideosWrite, Handle: s.ownPass(withBody(s.setPassProfile)),
 			Action: "passes.setProfile"},

@@ -104,7 +104,7 @@ func (s *Service) Checkout(ctx context.Context, n NewCheckout) (Checkout, error)
 	}
 
 	t := signedOrder{Order: newID("card-"), Sale: sale.ID, Contract: sale.Contract, Price: sale.Price, Every: sale.Every,
-		Lasts: sale.Lasts, NoResale: sale.NoResale, To: n.To}
+		Lasts: sale.Lasts, NoResale: sale.NoResale, To: n.To, Collection: c.Identity()}
 	if err := s.countAttempt(n.Client, t, min(c.Left, s.cfg.Passes.Checkouts.Affordable(c.Chain))); err != nil {
 		return Checkout{}, err
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/shop/passes"
+	"github.com/streamgate/streamgate/origin/shop/passes/adoption"
 )
 
 const (
@@ -35,6 +36,8 @@ type signedOrder struct {
 	To        passes.Recipient
 	// PasskeyDomain is empty for a wallet, and in the sessions of release 0.5.
 	PasskeyDomain string
+	// Collection is zero in the sessions of release 0.5.
+	Collection adoption.Identity
 }
 
 // mac returns 160 bits, in letters and digits.
@@ -59,6 +62,10 @@ func (s *Service) signReplaced(order, replaced string) string {
 
 func (s *Service) signDomain(order, domain string) string {
 	return s.mac("domain", []string{order, domain})
+}
+
+func (s *Service) signCollection(order, identity string) string {
+	return s.mac("collection", []string{order, identity})
 }
 
 // metadataOf leaves out empty values, as Stripe does. It is signed, because other shops and other origins may use the
@@ -95,6 +102,11 @@ func (s *Service) metadataOf(t signedOrder) map[string]string {
 		set("domain", t.PasskeyDomain)
 		set("domain_signature", s.signDomain(t.Order, t.PasskeyDomain))
 	}
+	if t.Collection != (adoption.Identity{}) { // likewise
+		identity, _ := json.Marshal(t.Collection) // cannot fail
+		set("collection", string(identity))
+		set("collection_signature", s.signCollection(t.Order, string(identity)))
+	}
 	out[keyPrefix+"signature"] = s.sign(out)
 	return out
 }
@@ -121,6 +133,9 @@ func (s *Service) signedOrderOf(metadata map[string]string) (t signedOrder, ours
 	}
 	if hmac.Equal([]byte(get("domain_signature")), []byte(s.signDomain(t.Order, get("domain")))) {
 		t.PasskeyDomain = get("domain")
+	}
+	if hmac.Equal([]byte(get("collection_signature")), []byte(s.signCollection(t.Order, get("collection")))) {
+		_ = json.Unmarshal([]byte(get("collection")), &t.Collection)
 	}
 	return t, true
 }

@@ -34,6 +34,7 @@ func (s *Service) pollIfConnected(ctx context.Context) (err error) {
 	if err == nil {
 		s.noteResult(ctx, keyWork, s.checkAccount(ctx))
 		s.retryCheckouts(ctx)
+		s.restorePortal(ctx)
 	}
 	return err
 }
@@ -86,26 +87,31 @@ func (s *Service) poll(ctx context.Context, a account) error {
 	return nil
 }
 
-// catchUp has every order settled that may have changed since the first collection was made.
+// catchUp has every order settled that may have changed. It lists the account's whole history, because a restored
+// database cannot tell when the first sale was.
 func (s *Service) catchUp(ctx context.Context, api *stripe.Client) error {
-	collections := s.cfg.Passes.Collections.List()
-	if len(collections) == 0 {
-		return nil
-	}
-	since := collections[len(collections)-1].CreatedAt.Add(-24 * time.Hour) // for a clock that was wrong
+	var first time.Time // of our sessions
 	var triggers []string
-	err := api.EachCompleteSession(ctx, since, func(session stripe.Session) {
+	err := api.EachCompleteSession(ctx, time.Time{}, func(session stripe.Session) {
 		_, ours := s.signedOrderOf(session.Metadata)
 		o, _ := s.orderOfSession(session.ID)
+		if !ours && o.ID == "" {
+			return
+		}
+
+		if created := session.Created.UTC(); first.IsZero() || created.Before(first) {
+			first = created
+		}
 		isCurrent := o.State == Fulfilled && o.Every == "" && o.Refunded == session.Payment.Value.Charge.Value.AmountRefunded
-		if (ours || o.ID != "") && !isCurrent {
+		if !isCurrent {
 			triggers = append(triggers, aboutSession+session.ID)
 		}
 	})
-	if err != nil {
+	if err != nil || first.IsZero() {
 		return err
 	}
-	err = api.EachDispute(ctx, since, func(d stripe.Dispute) {
+
+	err = api.EachDispute(ctx, first, func(d stripe.Dispute) {
 		if d.Payment.ID != "" {
 			triggers = append(triggers, aboutPayment+d.Payment.ID)
 		}

@@ -23,8 +23,8 @@ func (r *reconciliation) deliver(ctx context.Context, o *order) error {
 	}
 
 	switch lacks := o.whyWithoutPass(pass.IsLost && pass.Substitute == ""); {
-	case o.isReversed() && pass.Number == 0 && r.isUnknownCollection():
-		o.Detail = "its pass could not be taken back, because this origin does not know the collection"
+	case o.isReversed() && pass.Number == 0 && !r.knowsCollection(r.contract):
+		o.Detail = notTakenBack
 	case o.isReversed():
 	case lacks != "":
 		o.fail(lacks)
@@ -46,11 +46,6 @@ func (r *reconciliation) deliver(ctx context.Context, o *order) error {
 		o.fulfil()
 	}
 	return nil
-}
-
-func (r *reconciliation) isUnknownCollection() bool {
-	_, err := r.cfg.Passes.Collections.Get(r.contract)
-	return err != nil
 }
 
 // renew sets the expiry of a member's pass. It also runs after the first minting, because after a restore that step may

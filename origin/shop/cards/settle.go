@@ -23,6 +23,8 @@ type settlement struct {
 	was      order // as it was stored
 	order    order
 	invoiced Money // by a member's last paid invoice, which may be nothing
+	// notAdopted says why its collection is still unknown, after an attempt to adopt it.
+	notAdopted error
 }
 
 // settle reads the current state of a session from Stripe, stores it, and has its pass reconciled. payment is one that an
@@ -129,6 +131,10 @@ func (st *settlement) run(ctx context.Context, payment string) error {
 		o.Dismissed = nil
 	}
 
+	if err := st.adoptCollection(ctx); err != nil {
+		return err
+	}
+
 	st.noteState()
 	if err := st.enterPass(); err != nil {
 		return err
@@ -188,7 +194,7 @@ func (st *settlement) askForMinting(isRetry bool) (passes.Order, error) {
 	o, t := st.order, st.signed
 	c, err := st.cfg.Passes.Collections.Get(o.Contract)
 	if err != nil {
-		return passes.Order{}, err
+		return passes.Order{}, cmp.Or(st.notAdopted, err)
 	}
 	if t.Order == "" && !isRetry {
 		return passes.Order{}, fault.New("origin/shop/cards", fault.Conflict, "the checkout's metadata was changed at Stripe, so its recipient is unknown")

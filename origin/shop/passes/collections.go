@@ -12,6 +12,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/origin/shop/passes/adoption"
 )
 
 // The limits of a collection, whose records are all in memory.
@@ -88,7 +89,9 @@ func (s Collections) Create(n NewCollection) (Collection, error) {
 	if err := s.chooseContract(c, wanted); err != nil {
 		return Collection{}, err
 	}
-	c.Contract = payer.AddressOf(c.Salt, c.code())
+	code := c.code()
+	c.Salt = adoption.SignSalt(s.cfg.Key, c.Chain, c.Salt, code, c.terms())
+	c.Contract = payer.AddressOf(c.Salt, code)
 
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -113,17 +116,25 @@ func (s Collections) Create(n NewCollection) (Collection, error) {
 	if c.profile != nil {
 		records = append(records, c.profile)
 	}
-	if err := s.saveAll(map[*collection][]record{c: records}); err != nil {
+	if err := s.addCollection(c, records); err != nil {
 		return Collection{}, fault.Wrap(op, err)
 	}
+	return c.summary(), nil
+}
+
+// addCollection stores a new collection after its first records, which it must have in memory. Needs s.mu.
+func (s *registry) addCollection(c *collection, records []record) error {
+	if err := s.saveAll(map[*collection][]record{c: records}); err != nil {
+		return err
+	}
 	if err := saveCollection(s.cfg.Store, c.Collection); err != nil {
-		return Collection{}, fault.Wrap(op, err)
+		return err
 	}
 
 	s.collections[c.Contract] = c
 	s.index(c)
 	s.notify()
-	return c.summary(), nil
+	return nil
 }
 
 // repeats reports whether c is a retry of the request that made an earlier collection. The key is stored with the
@@ -289,8 +300,25 @@ func (c *collection) warning() string {
 	case c.used() >= warnFrom*maxPasses:
 		return fmt.Sprintf("%d of at most %d passes are held or reserved, including expired ones: take expired passes back, or %s",
 			c.used(), c.supply(), another)
+	case c.termsUnknown:
+		return "it was adopted after a restore, without a record of its duration and supply: an owner sets them with " +
+			"streamgate passes adopt " + evm.Checksum(c.Contract) + " --lasts DURATION --supply NUMBER"
 	}
 	return ""
+}
+
+// Revision grows with each new collection and each change of a profile. A backup that lacks one should be renewed.
+func (s Collections) Revision() (n int) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+
+	for _, c := range s.collections {
+		n++
+		if c.profile != nil {
+			n += c.profile.Version
+		}
+	}
+	return n
 }
 
 // Fullest returns the largest share of a limit that a collection uses.

@@ -19,6 +19,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/shop/label"
+	"github.com/streamgate/streamgate/origin/shop/passes/adoption"
 	"github.com/streamgate/streamgate/origin/shop/passkeydomain"
 	"github.com/streamgate/streamgate/origin/shop/sponsor"
 )
@@ -33,7 +34,7 @@ const (
 	retryWindow = 10 * time.Minute
 )
 
-// Config configures a Service. All fields but Admin, PublicURL and PasskeyDomain are required.
+// Config configures a Service. All fields but Admin, PublicURL, PasskeyDomain and those for adoptions are required.
 type Config struct {
 	Payers  map[model.ChainID]Payer
 	Chains  []model.ChainID // those with a payer, the preferred one first
@@ -50,6 +51,10 @@ type Config struct {
 	PublicURL string
 
 	PasskeyDomain passkeydomain.Config
+
+	// These two are as in adoption.Config.
+	Finders     map[model.ChainID]adoption.Finder
+	Checkpoints adoption.Store
 }
 
 // Service has the subjects of the package, whose files are named after them. All are safe for concurrent use.
@@ -97,6 +102,12 @@ func New(cfg Config) (*Service, error) {
 		return nil, fault.Wrap(op, err)
 	}
 
+	s.adoptions, err = adoption.New(adoption.Config{Finders: cfg.Finders, Store: cfg.Checkpoints, Key: cfg.Key, Log: cfg.Log}, adopter{s})
+	if err != nil {
+		return nil, fault.Wrap(op, err)
+	}
+
 	cfg.Ledger.OnUndone(worker{s}.reopen)
+	cfg.Ledger.OnMined(s.adoptions.NoteMined)
 	return &Service{Collections{s}, Orders{s}, Checkouts{s}, Claims{s}, Holders{s}, Buyers{s}, Sales{s}, Payments{s}, worker{s}}, nil
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/origin/shop/due"
+	"github.com/streamgate/streamgate/origin/shop/passes/adoption"
 	"github.com/streamgate/streamgate/origin/shop/passkeydomain"
 )
 
@@ -32,6 +33,7 @@ type registry struct {
 	pages         sync.Map // the same by page id, for those with a profile
 	domains       *passkeydomain.Registry
 	hasStranded   atomic.Bool
+	adoptions     *adoption.Service
 
 	mu          sync.Mutex // guards what follows, and the order of writes
 	collections map[model.Address]*collection
@@ -91,7 +93,7 @@ func (s *registry) find(contract model.Address) (*collection, error) {
 		return c, nil
 	}
 	return nil, fault.New("origin/shop/passes", fault.NotFound,
-		"this origin did not deploy a collection at %s", evm.Checksum(contract))
+		"this origin did not deploy a collection at %s. If a restore has lost it, an owner runs streamgate passes adopt", evm.Checksum(contract))
 }
 
 // orEmpty is find for readers, to whom an unknown collection is one without records. Needs s.mu.

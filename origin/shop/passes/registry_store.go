@@ -48,6 +48,8 @@ type Collection struct {
 	Profile *ProfileStatus `json:"-"`
 
 	request model.Hash // of the idempotency key; zero without one
+	// termsUnknown is set if it was adopted without a record of Lasts and Supply.
+	termsUnknown bool
 }
 
 // Given counts the passes of a collection.
@@ -69,7 +71,8 @@ type Gift struct {
 // storedCollection and storedGift add the fields that the API does not show.
 type storedCollection struct {
 	Collection
-	Request model.Hash `json:"request,omitzero"`
+	Request      model.Hash `json:"request,omitzero"`
+	TermsUnknown bool       `json:"terms_unknown,omitempty"`
 }
 
 type storedGift struct {
@@ -89,7 +92,7 @@ type Store interface {
 
 func saveCollection(s Store, c Collection) error {
 	c.Given, c.Lasts = Given{}, 0 // they follow from the records
-	raw, err := json.Marshal(storedCollection{c, c.request})
+	raw, err := json.Marshal(storedCollection{c, c.request, c.termsUnknown})
 	if err != nil {
 		return err
 	}
@@ -121,6 +124,7 @@ func load(cfg Config) (map[model.Address]*collection, error) {
 			var c storedCollection
 			err := json.Unmarshal(value, &c)
 			c.request = c.Request
+			c.termsUnknown = c.TermsUnknown
 			out[at] = cfg.newCollection(c.Collection)
 			return true, fault.As(op, fault.Corrupt, err)
 		}

@@ -67,6 +67,7 @@ func (s worker) Run(ctx context.Context) error {
 			running.Go(func() { s.runLane(ctx, chain, l) })
 		}
 	}
+	running.Go(func() { s.adoptions.Run(ctx) })
 	running.Wait()
 	return nil
 }

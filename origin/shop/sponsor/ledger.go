@@ -36,6 +36,7 @@ type Ledger struct {
 	cfg     LedgerConfig
 	daily   atomic.Pointer[map[model.ChainID]*big.Int]
 	undone  func(key string) error
+	mined   func(chain model.ChainID, signed []byte, block uint64)
 	booking sync.Mutex // held while sums are read and written
 
 	mu       sync.Mutex                 // guards the rest, and the state of entries
@@ -64,7 +65,7 @@ func NewLedger(cfg LedgerConfig) (*Ledger, error) {
 	const op = "origin/shop/sponsor.NewLedger"
 	cfg.Log = cfg.Log.Named("sponsor")
 	l := &Ledger{cfg: cfg, undone: func(string) error { return nil }, open: map[string]*entry{},
-		batches: map[string]map[string]bool{}, promised: map[model.ChainID]*big.Int{}}
+		batches: map[string]map[string]bool{}, promised: map[model.ChainID]*big.Int{}, mined: func(model.ChainID, []byte, uint64) {}}
 	if err := l.SetDaily(cfg.Daily); err != nil {
 		return nil, err
 	}
@@ -82,6 +83,10 @@ func NewLedger(cfg LedgerConfig) (*Ledger, error) {
 // OnUndone sets the function that is told when a reorg removes or moves a job's mined payment. It must store that the
 // job is open again; if it fails, it is called again later. Call OnUndone before Run.
 func (l *Ledger) OnUndone(fn func(key string) error) { l.undone = fn }
+
+// OnMined sets the function that is told when a payment is in a block, with a transaction that has its nonce. It must
+// not block. Call OnMined before Run.
+func (l *Ledger) OnMined(fn func(chain model.ChainID, signed []byte, block uint64)) { l.mined = fn }
 
 // Run runs the senders until ctx ends.
 func (l *Ledger) Run(ctx context.Context) error {

@@ -102,6 +102,10 @@ func (e *entry) store(was *record, out model.Outcome) error {
 			return err
 		}
 	}
+	if out.Block > 0 && len(was.Signed) > 0 {
+		e.ledger.mined(e.job.Chain, was.Signed[0], out.Block)
+	}
+
 	next := *was
 	next.Booked = cmp.Or(out.Cost, new(big.Int))
 	switch {

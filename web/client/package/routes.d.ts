@@ -14,6 +14,7 @@ export interface Route {
 export type Name =
   | 'addCaptions'
   | 'addPasskey'
+  | 'adoptPasses'
   | 'buyPage'
   | 'cancelClaimLink'
   | 'changeSeries'

@@ -2,6 +2,7 @@
 export const routes = {
   addCaptions: {"method":"POST","path":"/v1/videos/{video}/captions","query":["language","label","encoding","frame_rate","shift"]},
   addPasskey: {"method":"POST","path":"/v1/passkeys","once":true},
+  adoptPasses: {"method":"POST","path":"/v1/passes:adopt","once":true},
   buyPage: {"method":"GET","path":"/buy"},
   cancelClaimLink: {"method":"POST","path":"/v1/passes/{contract}/claim_links:cancel"},
   changeSeries: {"method":"PATCH","path":"/v1/series/{series}","query":["update_mask"],"once":true},

@@ -1272,6 +1272,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/passes:adopt": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Manage a collection again that a restore has lost
+         * @description The operator's key must have sent its deployment, or this origin must have prepared it. Roles in the contract prove nothing. A collection that is known stays as it is, unless its duration and supply are not on record.
+         */
+        post: operations["adoptPasses"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/passes/{contract}:retry": {
         parameters: {
             query?: never;
@@ -3863,6 +3883,15 @@ export interface components {
             description?: string;
             owner?: components["schemas"]["Address"];
             royalty_bps?: number;
+        };
+        AdoptPassesRequest: {
+            /** @description Give either this or the transaction. It needs a provider whose logs reach back to the deployment. */
+            contract?: components["schemas"]["Address"];
+            /** @description The hash of the transaction that deployed the collection. */
+            transaction?: string;
+            /** @description This and the supply are as at its creation, for a collection of release 0.5 or older, which has no record of them. */
+            lasts_seconds?: number;
+            supply?: number;
         };
         GivePassesRequest: {
             wallets: components["schemas"]["Address"][];
@@ -10213,6 +10242,34 @@ export interface operations {
         responses: {
             /** @description The collection. Its address is known at once; the contract follows. */
             202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PassCollection"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    adoptPasses: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AdoptPassesRequest"];
+            };
+        };
+        responses: {
+            /** @description A contract with passes. */
+            200: {
                 headers: {
                     [name: string]: unknown;
                 };

@@ -657,6 +657,77 @@ func (x *CreatePassesRequest) GetRoyaltyBps() int32 {
 	return 0
 }
 
+type AdoptPassesRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Give either this or the transaction. It needs a provider whose logs reach back to the deployment.
+	Contract string `protobuf:"bytes,1,opt,name=contract,proto3" json:"contract,omitempty"`
+	// The hash of the transaction that deployed the collection.
+	Transaction string `protobuf:"bytes,2,opt,name=transaction,proto3" json:"transaction,omitempty"`
+	// This and the supply are as at its creation, for a collection of release 0.5 or older, which has no record of them.
+	LastsSeconds  *int64  `protobuf:"varint,3,opt,name=lasts_seconds,json=lastsSeconds,proto3,oneof" json:"lasts_seconds,omitempty"`
+	Supply        *uint64 `protobuf:"varint,4,opt,name=supply,proto3,oneof" json:"supply,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AdoptPassesRequest) Reset() {
+	*x = AdoptPassesRequest{}
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[7]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AdoptPassesRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AdoptPassesRequest) ProtoMessage() {}
+
+func (x *AdoptPassesRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[7]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AdoptPassesRequest.ProtoReflect.Descriptor instead.
+func (*AdoptPassesRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{7}
+}
+
+func (x *AdoptPassesRequest) GetContract() string {
+	if x != nil {
+		return x.Contract
+	}
+	return ""
+}
+
+func (x *AdoptPassesRequest) GetTransaction() string {
+	if x != nil {
+		return x.Transaction
+	}
+	return ""
+}
+
+func (x *AdoptPassesRequest) GetLastsSeconds() int64 {
+	if x != nil && x.LastsSeconds != nil {
+		return *x.LastsSeconds
+	}
+	return 0
+}
+
+func (x *AdoptPassesRequest) GetSupply() uint64 {
+	if x != nil && x.Supply != nil {
+		return *x.Supply
+	}
+	return 0
+}
+
 type RetryPassesRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Contract      string                 `protobuf:"bytes,1,opt,name=contract,proto3" json:"contract,omitempty"`
@@ -666,7 +737,7 @@ type RetryPassesRequest struct {
 
 func (x *RetryPassesRequest) Reset() {
 	*x = RetryPassesRequest{}
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -678,7 +749,7 @@ func (x *RetryPassesRequest) String() string {
 func (*RetryPassesRequest) ProtoMessage() {}
 
 func (x *RetryPassesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -691,7 +762,7 @@ func (x *RetryPassesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RetryPassesRequest.ProtoReflect.Descriptor instead.
 func (*RetryPassesRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{7}
+	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *RetryPassesRequest) GetContract() string {
@@ -715,7 +786,7 @@ type GivePassesRequest struct {
 
 func (x *GivePassesRequest) Reset() {
 	*x = GivePassesRequest{}
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -727,7 +798,7 @@ func (x *GivePassesRequest) String() string {
 func (*GivePassesRequest) ProtoMessage() {}
 
 func (x *GivePassesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -740,7 +811,7 @@ func (x *GivePassesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GivePassesRequest.ProtoReflect.Descriptor instead.
 func (*GivePassesRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{8}
+	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *GivePassesRequest) GetContract() string {
@@ -785,7 +856,7 @@ type GivePassesResponse struct {
 
 func (x *GivePassesResponse) Reset() {
 	*x = GivePassesResponse{}
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -797,7 +868,7 @@ func (x *GivePassesResponse) String() string {
 func (*GivePassesResponse) ProtoMessage() {}
 
 func (x *GivePassesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -810,7 +881,7 @@ func (x *GivePassesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GivePassesResponse.ProtoReflect.Descriptor instead.
 func (*GivePassesResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{9}
+	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *GivePassesResponse) GetGiving() int32 {
@@ -846,7 +917,7 @@ type ListGivenPassesRequest struct {
 
 func (x *ListGivenPassesRequest) Reset() {
 	*x = ListGivenPassesRequest{}
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[10]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -858,7 +929,7 @@ func (x *ListGivenPassesRequest) String() string {
 func (*ListGivenPassesRequest) ProtoMessage() {}
 
 func (x *ListGivenPassesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[10]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -871,7 +942,7 @@ func (x *ListGivenPassesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListGivenPassesRequest.ProtoReflect.Descriptor instead.
 func (*ListGivenPassesRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{10}
+	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *ListGivenPassesRequest) GetContract() string {
@@ -915,7 +986,7 @@ type ListGivenPassesResponse struct {
 
 func (x *ListGivenPassesResponse) Reset() {
 	*x = ListGivenPassesResponse{}
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[11]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -927,7 +998,7 @@ func (x *ListGivenPassesResponse) String() string {
 func (*ListGivenPassesResponse) ProtoMessage() {}
 
 func (x *ListGivenPassesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[11]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -940,7 +1011,7 @@ func (x *ListGivenPassesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListGivenPassesResponse.ProtoReflect.Descriptor instead.
 func (*ListGivenPassesResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{11}
+	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *ListGivenPassesResponse) GetCollection() *PassCollection {
@@ -976,7 +1047,7 @@ type GetPassRequest struct {
 
 func (x *GetPassRequest) Reset() {
 	*x = GetPassRequest{}
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[12]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -988,7 +1059,7 @@ func (x *GetPassRequest) String() string {
 func (*GetPassRequest) ProtoMessage() {}
 
 func (x *GetPassRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[12]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1001,7 +1072,7 @@ func (x *GetPassRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetPassRequest.ProtoReflect.Descriptor instead.
 func (*GetPassRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{12}
+	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *GetPassRequest) GetContract() string {
@@ -1040,7 +1111,7 @@ type PassVideo struct {
 
 func (x *PassVideo) Reset() {
 	*x = PassVideo{}
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[13]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1052,7 +1123,7 @@ func (x *PassVideo) String() string {
 func (*PassVideo) ProtoMessage() {}
 
 func (x *PassVideo) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[13]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1065,7 +1136,7 @@ func (x *PassVideo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PassVideo.ProtoReflect.Descriptor instead.
 func (*PassVideo) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{13}
+	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *PassVideo) GetId() string {
@@ -1117,7 +1188,7 @@ type PassDetails struct {
 
 func (x *PassDetails) Reset() {
 	*x = PassDetails{}
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[14]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1129,7 +1200,7 @@ func (x *PassDetails) String() string {
 func (*PassDetails) ProtoMessage() {}
 
 func (x *PassDetails) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[14]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1142,7 +1213,7 @@ func (x *PassDetails) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PassDetails.ProtoReflect.Descriptor instead.
 func (*PassDetails) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{14}
+	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *PassDetails) GetChain() uint64 {
@@ -1210,7 +1281,7 @@ type GetPassPictureRequest struct {
 
 func (x *GetPassPictureRequest) Reset() {
 	*x = GetPassPictureRequest{}
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[15]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1222,7 +1293,7 @@ func (x *GetPassPictureRequest) String() string {
 func (*GetPassPictureRequest) ProtoMessage() {}
 
 func (x *GetPassPictureRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[15]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1235,7 +1306,7 @@ func (x *GetPassPictureRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetPassPictureRequest.ProtoReflect.Descriptor instead.
 func (*GetPassPictureRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{15}
+	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *GetPassPictureRequest) GetContract() string {
@@ -1258,7 +1329,7 @@ type SetPassPictureRequest struct {
 
 func (x *SetPassPictureRequest) Reset() {
 	*x = SetPassPictureRequest{}
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[16]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1270,7 +1341,7 @@ func (x *SetPassPictureRequest) String() string {
 func (*SetPassPictureRequest) ProtoMessage() {}
 
 func (x *SetPassPictureRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[16]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1283,7 +1354,7 @@ func (x *SetPassPictureRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPassPictureRequest.ProtoReflect.Descriptor instead.
 func (*SetPassPictureRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{16}
+	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *SetPassPictureRequest) GetContract() string {
@@ -1316,7 +1387,7 @@ type RemovePassPictureRequest struct {
 
 func (x *RemovePassPictureRequest) Reset() {
 	*x = RemovePassPictureRequest{}
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[17]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1328,7 +1399,7 @@ func (x *RemovePassPictureRequest) String() string {
 func (*RemovePassPictureRequest) ProtoMessage() {}
 
 func (x *RemovePassPictureRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[17]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1341,7 +1412,7 @@ func (x *RemovePassPictureRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemovePassPictureRequest.ProtoReflect.Descriptor instead.
 func (*RemovePassPictureRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{17}
+	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *RemovePassPictureRequest) GetContract() string {
@@ -1363,7 +1434,7 @@ type PassCollection_Given struct {
 
 func (x *PassCollection_Given) Reset() {
 	*x = PassCollection_Given{}
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[18]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1375,7 +1446,7 @@ func (x *PassCollection_Given) String() string {
 func (*PassCollection_Given) ProtoMessage() {}
 
 func (x *PassCollection_Given) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[18]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1427,7 +1498,7 @@ type ListGivenPassesResponse_Pass struct {
 
 func (x *ListGivenPassesResponse_Pass) Reset() {
 	*x = ListGivenPassesResponse_Pass{}
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[20]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1439,7 +1510,7 @@ func (x *ListGivenPassesResponse_Pass) String() string {
 func (*ListGivenPassesResponse_Pass) ProtoMessage() {}
 
 func (x *ListGivenPassesResponse_Pass) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[20]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1452,7 +1523,7 @@ func (x *ListGivenPassesResponse_Pass) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListGivenPassesResponse_Pass.ProtoReflect.Descriptor instead.
 func (*ListGivenPassesResponse_Pass) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{11, 0}
+	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{12, 0}
 }
 
 func (x *ListGivenPassesResponse_Pass) GetWallet() string {
@@ -1585,7 +1656,15 @@ const file_streamgate_api_v1_pass_proto_rawDesc = "" +
 	"\x05owner\x18\b \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\x05owner\x12.\n" +
 	"\vroyalty_bps\x18\t \x01(\x05B\r\x8a\xe7\x18\t1\x00\x00\x00\x00\x00\x88\xa3@R\n" +
-	"royaltyBps\"?\n" +
+	"royaltyBps\"\xc5\x01\n" +
+	"\x12AdoptPassesRequest\x12)\n" +
+	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aAddressR\bcontract\x12 \n" +
+	"\vtransaction\x18\x02 \x01(\tR\vtransaction\x12(\n" +
+	"\rlasts_seconds\x18\x03 \x01(\x03H\x00R\flastsSeconds\x88\x01\x01\x12\x1b\n" +
+	"\x06supply\x18\x04 \x01(\x04H\x01R\x06supply\x88\x01\x01B\x10\n" +
+	"\x0e_lasts_secondsB\t\n" +
+	"\a_supply\"?\n" +
 	"\x12RetryPassesRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\"\x96\x02\n" +
@@ -1674,13 +1753,14 @@ const file_streamgate_api_v1_pass_proto_rawDesc = "" +
 	"\x05chain\x18\x03 \x01(\x04R\x05chain\"E\n" +
 	"\x18RemovePassPictureRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
-	"\aAddressR\bcontract2\xca\v\n" +
+	"\aAddressR\bcontract2\xc0\f\n" +
 	"\vPassService\x12m\n" +
 	"\n" +
 	"ListPasses\x12$.streamgate.api.v1.ListPassesRequest\x1a%.streamgate.api.v1.ListPassesResponse\"\x12\x82\xd3\xe4\x93\x02\f\x12\n" +
 	"/v1/passes\x12\xbc\x01\n" +
 	"\fCreatePasses\x12&.streamgate.api.v1.CreatePassesRequest\x1a!.streamgate.api.v1.PassCollection\"a\x8a\xe7\x18H\b\xca\x01\x12CThe collection. Its address is known at once; the contract follows.\x82\xd3\xe4\x93\x02\x0f:\x01*\"\n" +
-	"/v1/passes\x12\xbf\x01\n" +
+	"/v1/passes\x12t\n" +
+	"\vAdoptPasses\x12%.streamgate.api.v1.AdoptPassesRequest\x1a!.streamgate.api.v1.PassCollection\"\x1b\x82\xd3\xe4\x93\x02\x15:\x01*\"\x10/v1/passes:adopt\x12\xbf\x01\n" +
 	"\vRetryPasses\x12%.streamgate.api.v1.RetryPassesRequest\x1a!.streamgate.api.v1.PassCollection\"f\x8a\xe7\x18?\b\xca\x01\x12:The collection. Its state shows how far the deployment is.\x82\xd3\xe4\x93\x02\x1d\"\x1b/v1/passes/{contract}:retry\x12\x87\x01\n" +
 	"\n" +
 	"GivePasses\x12$.streamgate.api.v1.GivePassesRequest\x1a%.streamgate.api.v1.GivePassesResponse\",\x8a\xe7\x18\x03\b\xca\x01\x82\xd3\xe4\x93\x02\x1f:\x01*\"\x1a/v1/passes/{contract}:give\x12\xa0\x01\n" +
@@ -1704,7 +1784,7 @@ func file_streamgate_api_v1_pass_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_pass_proto_rawDescData
 }
 
-var file_streamgate_api_v1_pass_proto_msgTypes = make([]protoimpl.MessageInfo, 21)
+var file_streamgate_api_v1_pass_proto_msgTypes = make([]protoimpl.MessageInfo, 22)
 var file_streamgate_api_v1_pass_proto_goTypes = []any{
 	(*PassCollection)(nil),               // 0: streamgate.api.v1.PassCollection
 	(*PassProfile)(nil),                  // 1: streamgate.api.v1.PassProfile
@@ -1713,62 +1793,65 @@ var file_streamgate_api_v1_pass_proto_goTypes = []any{
 	(*ListPassesRequest)(nil),            // 4: streamgate.api.v1.ListPassesRequest
 	(*ListPassesResponse)(nil),           // 5: streamgate.api.v1.ListPassesResponse
 	(*CreatePassesRequest)(nil),          // 6: streamgate.api.v1.CreatePassesRequest
-	(*RetryPassesRequest)(nil),           // 7: streamgate.api.v1.RetryPassesRequest
-	(*GivePassesRequest)(nil),            // 8: streamgate.api.v1.GivePassesRequest
-	(*GivePassesResponse)(nil),           // 9: streamgate.api.v1.GivePassesResponse
-	(*ListGivenPassesRequest)(nil),       // 10: streamgate.api.v1.ListGivenPassesRequest
-	(*ListGivenPassesResponse)(nil),      // 11: streamgate.api.v1.ListGivenPassesResponse
-	(*GetPassRequest)(nil),               // 12: streamgate.api.v1.GetPassRequest
-	(*PassVideo)(nil),                    // 13: streamgate.api.v1.PassVideo
-	(*PassDetails)(nil),                  // 14: streamgate.api.v1.PassDetails
-	(*GetPassPictureRequest)(nil),        // 15: streamgate.api.v1.GetPassPictureRequest
-	(*SetPassPictureRequest)(nil),        // 16: streamgate.api.v1.SetPassPictureRequest
-	(*RemovePassPictureRequest)(nil),     // 17: streamgate.api.v1.RemovePassPictureRequest
-	(*PassCollection_Given)(nil),         // 18: streamgate.api.v1.PassCollection.Given
-	nil,                                  // 19: streamgate.api.v1.GivePassesRequest.NamesEntry
-	(*ListGivenPassesResponse_Pass)(nil), // 20: streamgate.api.v1.ListGivenPassesResponse.Pass
-	(*timestamppb.Timestamp)(nil),        // 21: google.protobuf.Timestamp
-	(*fieldmaskpb.FieldMask)(nil),        // 22: google.protobuf.FieldMask
-	(*httpbody.HttpBody)(nil),            // 23: google.api.HttpBody
-	(*emptypb.Empty)(nil),                // 24: google.protobuf.Empty
+	(*AdoptPassesRequest)(nil),           // 7: streamgate.api.v1.AdoptPassesRequest
+	(*RetryPassesRequest)(nil),           // 8: streamgate.api.v1.RetryPassesRequest
+	(*GivePassesRequest)(nil),            // 9: streamgate.api.v1.GivePassesRequest
+	(*GivePassesResponse)(nil),           // 10: streamgate.api.v1.GivePassesResponse
+	(*ListGivenPassesRequest)(nil),       // 11: streamgate.api.v1.ListGivenPassesRequest
+	(*ListGivenPassesResponse)(nil),      // 12: streamgate.api.v1.ListGivenPassesResponse
+	(*GetPassRequest)(nil),               // 13: streamgate.api.v1.GetPassRequest
+	(*PassVideo)(nil),                    // 14: streamgate.api.v1.PassVideo
+	(*PassDetails)(nil),                  // 15: streamgate.api.v1.PassDetails
+	(*GetPassPictureRequest)(nil),        // 16: streamgate.api.v1.GetPassPictureRequest
+	(*SetPassPictureRequest)(nil),        // 17: streamgate.api.v1.SetPassPictureRequest
+	(*RemovePassPictureRequest)(nil),     // 18: streamgate.api.v1.RemovePassPictureRequest
+	(*PassCollection_Given)(nil),         // 19: streamgate.api.v1.PassCollection.Given
+	nil,                                  // 20: streamgate.api.v1.GivePassesRequest.NamesEntry
+	(*ListGivenPassesResponse_Pass)(nil), // 21: streamgate.api.v1.ListGivenPassesResponse.Pass
+	(*timestamppb.Timestamp)(nil),        // 22: google.protobuf.Timestamp
+	(*fieldmaskpb.FieldMask)(nil),        // 23: google.protobuf.FieldMask
+	(*httpbody.HttpBody)(nil),            // 24: google.api.HttpBody
+	(*emptypb.Empty)(nil),                // 25: google.protobuf.Empty
 }
 var file_streamgate_api_v1_pass_proto_depIdxs = []int32{
-	21, // 0: streamgate.api.v1.PassCollection.created_at:type_name -> google.protobuf.Timestamp
-	18, // 1: streamgate.api.v1.PassCollection.given:type_name -> streamgate.api.v1.PassCollection.Given
+	22, // 0: streamgate.api.v1.PassCollection.created_at:type_name -> google.protobuf.Timestamp
+	19, // 1: streamgate.api.v1.PassCollection.given:type_name -> streamgate.api.v1.PassCollection.Given
 	1,  // 2: streamgate.api.v1.PassCollection.profile:type_name -> streamgate.api.v1.PassProfile
-	22, // 3: streamgate.api.v1.ListPassesRequest.fields:type_name -> google.protobuf.FieldMask
+	23, // 3: streamgate.api.v1.ListPassesRequest.fields:type_name -> google.protobuf.FieldMask
 	0,  // 4: streamgate.api.v1.ListPassesResponse.passes:type_name -> streamgate.api.v1.PassCollection
-	19, // 5: streamgate.api.v1.GivePassesRequest.names:type_name -> streamgate.api.v1.GivePassesRequest.NamesEntry
-	22, // 6: streamgate.api.v1.ListGivenPassesRequest.fields:type_name -> google.protobuf.FieldMask
+	20, // 5: streamgate.api.v1.GivePassesRequest.names:type_name -> streamgate.api.v1.GivePassesRequest.NamesEntry
+	23, // 6: streamgate.api.v1.ListGivenPassesRequest.fields:type_name -> google.protobuf.FieldMask
 	0,  // 7: streamgate.api.v1.ListGivenPassesResponse.collection:type_name -> streamgate.api.v1.PassCollection
-	20, // 8: streamgate.api.v1.ListGivenPassesResponse.wallets:type_name -> streamgate.api.v1.ListGivenPassesResponse.Pass
-	22, // 9: streamgate.api.v1.GetPassRequest.fields:type_name -> google.protobuf.FieldMask
-	13, // 10: streamgate.api.v1.PassDetails.videos:type_name -> streamgate.api.v1.PassVideo
+	21, // 8: streamgate.api.v1.ListGivenPassesResponse.wallets:type_name -> streamgate.api.v1.ListGivenPassesResponse.Pass
+	23, // 9: streamgate.api.v1.GetPassRequest.fields:type_name -> google.protobuf.FieldMask
+	14, // 10: streamgate.api.v1.PassDetails.videos:type_name -> streamgate.api.v1.PassVideo
 	0,  // 11: streamgate.api.v1.PassDetails.collection:type_name -> streamgate.api.v1.PassCollection
 	3,  // 12: streamgate.api.v1.PassDetails.currencies:type_name -> streamgate.api.v1.Currency
-	23, // 13: streamgate.api.v1.SetPassPictureRequest.picture:type_name -> google.api.HttpBody
+	24, // 13: streamgate.api.v1.SetPassPictureRequest.picture:type_name -> google.api.HttpBody
 	4,  // 14: streamgate.api.v1.PassService.ListPasses:input_type -> streamgate.api.v1.ListPassesRequest
 	6,  // 15: streamgate.api.v1.PassService.CreatePasses:input_type -> streamgate.api.v1.CreatePassesRequest
-	7,  // 16: streamgate.api.v1.PassService.RetryPasses:input_type -> streamgate.api.v1.RetryPassesRequest
-	8,  // 17: streamgate.api.v1.PassService.GivePasses:input_type -> streamgate.api.v1.GivePassesRequest
-	10, // 18: streamgate.api.v1.PassService.ListGivenPasses:input_type -> streamgate.api.v1.ListGivenPassesRequest
-	12, // 19: streamgate.api.v1.PassService.GetPass:input_type -> streamgate.api.v1.GetPassRequest
-	2,  // 20: streamgate.api.v1.PassService.SetPassProfile:input_type -> streamgate.api.v1.SetPassProfileRequest
-	15, // 21: streamgate.api.v1.PassService.GetPassPicture:input_type -> streamgate.api.v1.GetPassPictureRequest
-	16, // 22: streamgate.api.v1.PassService.SetPassPicture:input_type -> streamgate.api.v1.SetPassPictureRequest
-	17, // 23: streamgate.api.v1.PassService.RemovePassPicture:input_type -> streamgate.api.v1.RemovePassPictureRequest
-	5,  // 24: streamgate.api.v1.PassService.ListPasses:output_type -> streamgate.api.v1.ListPassesResponse
-	0,  // 25: streamgate.api.v1.PassService.CreatePasses:output_type -> streamgate.api.v1.PassCollection
-	0,  // 26: streamgate.api.v1.PassService.RetryPasses:output_type -> streamgate.api.v1.PassCollection
-	9,  // 27: streamgate.api.v1.PassService.GivePasses:output_type -> streamgate.api.v1.GivePassesResponse
-	11, // 28: streamgate.api.v1.PassService.ListGivenPasses:output_type -> streamgate.api.v1.ListGivenPassesResponse
-	14, // 29: streamgate.api.v1.PassService.GetPass:output_type -> streamgate.api.v1.PassDetails
-	0,  // 30: streamgate.api.v1.PassService.SetPassProfile:output_type -> streamgate.api.v1.PassCollection
-	23, // 31: streamgate.api.v1.PassService.GetPassPicture:output_type -> google.api.HttpBody
-	24, // 32: streamgate.api.v1.PassService.SetPassPicture:output_type -> google.protobuf.Empty
-	24, // 33: streamgate.api.v1.PassService.RemovePassPicture:output_type -> google.protobuf.Empty
-	24, // [24:34] is the sub-list for method output_type
-	14, // [14:24] is the sub-list for method input_type
+	7,  // 16: streamgate.api.v1.PassService.AdoptPasses:input_type -> streamgate.api.v1.AdoptPassesRequest
+	8,  // 17: streamgate.api.v1.PassService.RetryPasses:input_type -> streamgate.api.v1.RetryPassesRequest
+	9,  // 18: streamgate.api.v1.PassService.GivePasses:input_type -> streamgate.api.v1.GivePassesRequest
+	11, // 19: streamgate.api.v1.PassService.ListGivenPasses:input_type -> streamgate.api.v1.ListGivenPassesRequest
+	13, // 20: streamgate.api.v1.PassService.GetPass:input_type -> streamgate.api.v1.GetPassRequest
+	2,  // 21: streamgate.api.v1.PassService.SetPassProfile:input_type -> streamgate.api.v1.SetPassProfileRequest
+	16, // 22: streamgate.api.v1.PassService.GetPassPicture:input_type -> streamgate.api.v1.GetPassPictureRequest
+	17, // 23: streamgate.api.v1.PassService.SetPassPicture:input_type -> streamgate.api.v1.SetPassPictureRequest
+	18, // 24: streamgate.api.v1.PassService.RemovePassPicture:input_type -> streamgate.api.v1.RemovePassPictureRequest
+	5,  // 25: streamgate.api.v1.PassService.ListPasses:output_type -> streamgate.api.v1.ListPassesResponse
+	0,  // 26: streamgate.api.v1.PassService.CreatePasses:output_type -> streamgate.api.v1.PassCollection
+	0,  // 27: streamgate.api.v1.PassService.AdoptPasses:output_type -> streamgate.api.v1.PassCollection
+	0,  // 28: streamgate.api.v1.PassService.RetryPasses:output_type -> streamgate.api.v1.PassCollection
+	10, // 29: streamgate.api.v1.PassService.GivePasses:output_type -> streamgate.api.v1.GivePassesResponse
+	12, // 30: streamgate.api.v1.PassService.ListGivenPasses:output_type -> streamgate.api.v1.ListGivenPassesResponse
+	15, // 31: streamgate.api.v1.PassService.GetPass:output_type -> streamgate.api.v1.PassDetails
+	0,  // 32: streamgate.api.v1.PassService.SetPassProfile:output_type -> streamgate.api.v1.PassCollection
+	24, // 33: streamgate.api.v1.PassService.GetPassPicture:output_type -> google.api.HttpBody
+	25, // 34: streamgate.api.v1.PassService.SetPassPicture:output_type -> google.protobuf.Empty
+	25, // 35: streamgate.api.v1.PassService.RemovePassPicture:output_type -> google.protobuf.Empty
+	25, // [25:36] is the sub-list for method output_type
+	14, // [14:25] is the sub-list for method input_type
 	14, // [14:14] is the sub-list for extension type_name
 	14, // [14:14] is the sub-list for extension extendee
 	0,  // [0:14] is the sub-list for field type_name
@@ -1783,17 +1866,18 @@ func file_streamgate_api_v1_pass_proto_init() {
 	file_streamgate_api_v1_pass_proto_msgTypes[0].OneofWrappers = []any{}
 	file_streamgate_api_v1_pass_proto_msgTypes[1].OneofWrappers = []any{}
 	file_streamgate_api_v1_pass_proto_msgTypes[5].OneofWrappers = []any{}
-	file_streamgate_api_v1_pass_proto_msgTypes[11].OneofWrappers = []any{}
-	file_streamgate_api_v1_pass_proto_msgTypes[13].OneofWrappers = []any{}
+	file_streamgate_api_v1_pass_proto_msgTypes[7].OneofWrappers = []any{}
+	file_streamgate_api_v1_pass_proto_msgTypes[12].OneofWrappers = []any{}
 	file_streamgate_api_v1_pass_proto_msgTypes[14].OneofWrappers = []any{}
-	file_streamgate_api_v1_pass_proto_msgTypes[20].OneofWrappers = []any{}
+	file_streamgate_api_v1_pass_proto_msgTypes[15].OneofWrappers = []any{}
+	file_streamgate_api_v1_pass_proto_msgTypes[21].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_pass_proto_rawDesc), len(file_streamgate_api_v1_pass_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   21,
+			NumMessages:   22,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ethereum/go-ethereum/common"
 	"github.com/ethereum/go-ethereum/common/hexutil"
 	"github.com/ethereum/go-ethereum/crypto"
 
@@ -25,18 +26,25 @@ const usualRange = 9_000
 // errTooLong means that a provider does not search a range of blocks.
 var errTooLong = errors.New("the range is too long")
 
-// search asks for the Transfer events of a collection.
+// search asks for an event with three indexed fields.
 type search struct {
-	pass        model.Address
+	pass        model.Address // zero for all contracts
+	event       common.Hash
 	since, head uint64
-	filter      []any // sender, recipient and id; nil stands for any
+	filter      []any // those fields; nil stands for any
 	maxPieces   int
 	endsAt      func(rpc.Log) bool // reports whether nothing older is needed; may be nil
 }
 
-// transfers searches backwards from the head, in pieces that the provider accepts. It returns the events, oldest first,
-// and the first block that it has covered.
+// transfers is searchLogs for Transfer events, whose fields are the sender, the recipient and the id.
 func (p *Payer) transfers(ctx context.Context, s search) (logs []rpc.Log, reached uint64, _ error) {
+	s.event = crypto.Keccak256Hash([]byte("Transfer(address,address,uint256)"))
+	return p.searchLogs(ctx, s)
+}
+
+// searchLogs searches backwards from the head, in pieces that the provider accepts. It returns the events, oldest first,
+// and the first block that it has covered.
+func (p *Payer) searchLogs(ctx context.Context, s search) (logs []rpc.Log, reached uint64, _ error) {
 	reached = s.head + 1
 	widths := []uint64{reached, usualRange, 2_000, 400, 50, 10, 5}
 	for pieces := 0; reached > s.since && pieces < s.maxPieces && len(widths) > 0; {
@@ -67,8 +75,12 @@ func (p *Payer) searchPiece(ctx context.Context, s search, from, to uint64) (log
 		return nil, errTooLong
 	}
 
-	topics := append([]any{crypto.Keccak256Hash([]byte("Transfer(address,address,uint256)"))}, s.filter...)
-	query := map[string]any{"address": s.pass, "topics": topics, "fromBlock": hexutil.Uint64(from), "toBlock": hexutil.Uint64(to)}
+	topics := append([]any{s.event}, s.filter...)
+	query := map[string]any{"topics": topics, "fromBlock": hexutil.Uint64(from), "toBlock": hexutil.Uint64(to)}
+	if !s.pass.IsZero() {
+		query["address"] = s.pass
+	}
+
 	tooLong := false
 	err = p.cfg.Providers.Do(ctx, func(c provider.Client) (err error) {
 		logs, err = c.QueryLogs(rpc.WithCostly(ctx), query)
@@ -88,12 +100,13 @@ func (p *Payer) searchPiece(ctx context.Context, s search, from, to uint64) (log
 	case err != nil:
 		return nil, err
 	case tooLong:
-		if to == s.head { // older blocks may be pruned instead
+		// Older blocks may be pruned instead, and some providers refuse any search without an address.
+		if to == s.head && !s.pass.IsZero() {
 			p.noteTooLong(blocks)
 		}
 		return nil, errTooLong
 	case slices.ContainsFunc(logs, func(l rpc.Log) bool { return len(l.Topics) != 4 }):
-		return nil, fault.New("chain/payer.transfers", fault.Unavailable, "the provider returned a Transfer event without 4 topics")
+		return nil, fault.New("chain/payer.searchLogs", fault.Unavailable, "the provider returned an event without 4 topics")
 	}
 	return logs, nil
 }
