@@ -36,8 +36,9 @@ func (r *role) buildBackups() error {
 	// Only older backups have the videos that the store has lost.
 	mayPrune := func() bool { return r.history.MayDelete() && !r.checked.Library.LacksContent() }
 	s, err := backup.NewService(backup.ServiceConfig{
-		Open:   r.backupOpener(c),
-		Source: source, Every: c.Every, Keep: c.Keep, MayPrune: mayPrune, Place: c.URL, State: r.rows.Bucket("backup"), Log: log,
+		Open:     r.backupOpener(c),
+		Revision: r.collectionsRevision,
+		Source:   source, Every: c.Every, Keep: c.Keep, MayPrune: mayPrune, Place: c.URL, State: r.rows.Bucket("backup"), Log: log,
 	}, backup.NewMetrics(r.Metrics))
 	if err != nil {
 		return err
@@ -47,6 +48,14 @@ func (r *role) buildBackups() error {
 	r.checked.Backups = s
 	r.parts.Backups, err = withToken(r.Conf, s)
 	return err
+}
+
+// collectionsRevision has a new collection backed up soon, because a restore cannot always find it.
+func (r *role) collectionsRevision() int {
+	if r.passes == nil {
+		return 0
+	}
+	return r.passes.Collections.Revision()
 }
 
 // backupOpener returns backup.ServiceConfig.Open, which is nil without a destination.

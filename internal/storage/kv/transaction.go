@@ -54,8 +54,8 @@ type Txn struct {
 	own           error // returned by fn
 }
 
-// SetPriority lets the transaction use a part of the reserve. It is for small writes that playback or
-// the end of access depends on.
+// SetPriority lets the transaction use a part of the reserve. It is for small writes that playback, the
+// end of access or a backup depends on.
 func (t *Txn) SetPriority(p Priority) { t.priority = p }
 
 // needs returns how much free disk space the transaction requires.

@@ -27,6 +27,8 @@ const (
 type ServiceConfig struct {
 	// MayPrune, if not nil, returns false while the database may be behind: expired backups can have what it lacks.
 	MayPrune func() bool
+	// Revision, if not nil, changes with whatever must not wait for the next regular backup.
+	Revision func() int
 
 	// Open is nil while there is no destination, and Place names what it opens. MoveTo changes both, under Service.mu.
 	Open  func(context.Context) (*Archive, error)
@@ -44,6 +46,8 @@ type Service struct {
 	cfg     ServiceConfig
 	metrics *Metrics
 	asked   chan struct{} // capacity 1
+
+	promptedAt time.Time // when a revision last began a backup; belongs to Run
 
 	mu     sync.Mutex // guards the rest
 	status Status
@@ -89,6 +93,7 @@ type lastBackup struct {
 	Summary
 	Place     string `json:"place,omitempty"` // a digest of the destination
 	BeganAnew bool   `json:"began_anew,omitempty"`
+	Revision  int    `json:"revision,omitempty"` // from before it began
 }
 
 // Summary summarizes a backup.
@@ -137,32 +142,10 @@ func NewService(cfg ServiceConfig, m *Metrics) (*Service, error) {
 
 // Run makes backups until ctx ends.
 func (s *Service) Run(ctx context.Context) error {
-	for {
-		var timer <-chan time.Time
-		if s.cfg.Every > 0 && s.IsOn() {
-			timer = time.After(s.wait())
-		}
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-timer:
-		case <-s.asked:
-		}
+	for s.awaitDue(ctx) {
 		s.make(ctx)
 	}
-}
-
-// wait returns the time until the next backup.
-func (s *Service) wait() time.Duration {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	switch {
-	case s.failed != "":
-		return min(s.retry, s.cfg.Every) // 0 after a restart, which may have brought the repair
-	case s.status.Last != nil:
-		return max(0, time.Until(s.status.Last.Ended.Add(s.cfg.Every)))
-	}
-	return 0
+	return nil
 }
 
 // make makes a backup and deletes expired ones.
@@ -226,9 +209,19 @@ func (s *Service) storeFailure(failure error) {
 	after := s.last.ID
 	s.mu.Unlock()
 
-	raw, _ := json.Marshal(storedFailure{Reason: fault.Detail(failure), After: after}) // has only text
-	if err := s.cfg.State.Put(failureKey, raw); err != nil {
-		s.cfg.Log.Warn("failure of backup not stored", zap.Error(err))
+	s.store(failureKey, storedFailure{Reason: fault.Detail(failure), After: after})
+}
+
+// store may use the disk's reserve, because a full disk is when backups matter. If even that is gone, the backup still
+// counts, and a restart makes another.
+func (s *Service) store(key []byte, value any) {
+	raw, _ := json.Marshal(value) // has only text, numbers and the clock's times
+	err := s.cfg.State.Update(func(t *kv.Txn) error {
+		t.SetPriority(kv.Critical)
+		return t.Put(s.cfg.State, key, raw)
+	})
+	if err != nil {
+		s.cfg.Log.Warn("result of backup not stored", zap.Error(err))
 	}
 }
 
@@ -265,13 +258,14 @@ func (s *Service) create(ctx context.Context, cfg ServiceConfig) (*Summary, erro
 		return nil, err
 	}
 
+	revision := s.revision()
 	made, err := a.Create(ctx, s.cfg.Source, func(p Progress) { s.change(func(st *Status) { st.Progress = &p }) })
 	if err != nil {
 		return nil, err
 	}
 	sum := made.Summary()
 	digest := sha256.Sum256([]byte(cfg.Place))
-	last := lastBackup{Summary: sum, Place: hex.EncodeToString(digest[:8])}
+	last := lastBackup{Summary: sum, Place: hex.EncodeToString(digest[:8]), Revision: revision}
 	s.change(func(*Status) {
 		last.BeganAnew = len(earlier) == 0 && last.Place == s.last.Place
 		s.last = last
@@ -279,11 +273,9 @@ func (s *Service) create(ctx context.Context, cfg ServiceConfig) (*Summary, erro
 
 	s.cfg.Log.Info("backup made", zap.String("backup", sum.ID), zap.Int("videos", sum.Videos), zap.Int64("bytes", sum.Bytes), zap.Int64("sent", sum.Sent),
 		zap.Duration("took", sum.Ended.Sub(sum.Began)))
-	raw, err := json.Marshal(last)
-	if err == nil {
-		err = s.cfg.State.Put(lastKey, raw)
-	}
-	if err == nil && s.cfg.Keep > 0 && (s.cfg.MayPrune == nil || s.cfg.MayPrune()) {
+	s.store(lastKey, last)
+
+	if s.cfg.Keep > 0 && (s.cfg.MayPrune == nil || s.cfg.MayPrune()) {
 		var n int
 		if n, err = a.Prune(ctx, s.cfg.Source.Node, s.cfg.Keep); n > 0 {
 			s.cfg.Log.Info("expired backups deleted", zap.Int("backups", n))
