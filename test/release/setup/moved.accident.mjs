@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { eventually } from '../../browser/shop.mjs';
 import { story } from '../../browser/story.mjs';
 import { domain, emptySite, execute, machine, output, server, world } from './fixture.mjs';
-import { admitMember, awaitCheck, memberWatches } from './member.mjs';
+import { admitMember, checksOf, memberWatches } from './member.mjs';
 import { startProviders } from './providers.mjs';
 
 const zone = `geo.${domain}`;
@@ -53,8 +53,8 @@ step('fault 12: a moved origin lists the edge as missing while a firewall is in 
   await world('reboot_server', '192.0.2.11');
   await changeRecords('origin', '192.0.2.11');
 
-  assert.match((await awaitCheck(server, 'nodes', 'warning')).detail, /./);
   await eventually('the edge is listed', async () => /^away/.test((await edgeInList())?.error));
+  await eventually('a check names it', async () => /edge-1 does not answer/.test((await checksOf(server)).nodes?.detail));
 });
 
 step('fault 12: then it calls the edge, whose DNS learns the new address', async () => {
