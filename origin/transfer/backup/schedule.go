@@ -42,7 +42,7 @@ func (s *Service) wait() time.Duration {
 	switch {
 	case s.failed != "":
 		return min(s.retry, s.cfg.Every) // 0 after a restart, which may have brought the repair
-	case s.status.Last != nil:
+	case s.status.Last != nil && s.status.Last.Ended.Before(time.Now().Add(maxSkew)): // otherwise the clock was ahead
 		return max(0, time.Until(s.status.Last.Ended.Add(s.cfg.Every)))
 	}
 	return 0

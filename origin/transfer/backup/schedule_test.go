@@ -2,6 +2,7 @@ package backup_test
 
 import (
 	"context"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -62,5 +63,50 @@ func TestNewRevisionsPromptFewBackupsAndExpireNone(t *testing.T) {
 		stop()
 		defer start()()
 		wantAfter(15*time.Minute, 4, "after a restart alone")
+	})
+}
+
+func TestBackupFromAClockThatWasAheadNeitherDelaysNorHidesLaterOnes(t *testing.T) {
+	target, _ := folder(t)
+	var last []byte
+
+	// Each bubble begins at the same time.
+	runAt := func(day time.Duration, check func(*backup.Archive)) {
+		synctest.Test(t, func(t *testing.T) {
+			time.Sleep(day * 24 * time.Hour)
+			o, archive := newOrigin(t), openArchive(t, target, nil)
+			rows := o.db.Bucket("backup")
+			if last != nil {
+				if err := rows.Put([]byte("last"), last); err != nil {
+					t.Fatal(err)
+				}
+			}
+
+			s, err := backup.NewService(backup.ServiceConfig{Source: o.source(), State: rows, Log: zap.NewNop(), Every: 24 * time.Hour,
+				Open: func(context.Context) (*backup.Archive, error) { return archive, nil }}, backup.NewMetrics(prometheus.NewRegistry()))
+			if err != nil {
+				t.Fatal(err)
+			}
+			anHour, cancel := context.WithTimeout(t.Context(), time.Hour)
+			defer cancel()
+			_ = s.Run(anHour)
+
+			last, _ = rows.Get([]byte("last"))
+			check(archive)
+		})
+	}
+
+	runAt(31, func(*backup.Archive) {})
+	runAt(1, func(a *backup.Archive) {
+		ids, err := a.List(context.Background(), "")
+		if err != nil || len(ids) != 2 {
+			t.Fatalf("backups %v, %v", ids, err)
+		}
+		if s, err := a.Find(context.Background(), "", ""); err == nil || !strings.Contains(err.Error(), ids[1]+" is dated in the future") {
+			t.Errorf("found %s, %v", s.ID, err)
+		}
+		if s, err := a.Find(context.Background(), "", ids[0]); err != nil || s.ID != ids[0] {
+			t.Errorf("by its id: %s, %v", s.ID, err)
+		}
 	})
 }

@@ -20,6 +20,9 @@ const (
 // snapshotFormat changes when an older release could not restore a snapshot.
 const snapshotFormat = 1
 
+// maxSkew is how far in the future a backup can lie before a clock must have been wrong.
+const maxSkew = time.Hour
+
 // Kind is what a group contains.
 type Kind string
 
@@ -128,7 +131,7 @@ func (a *Archive) Snapshot(ctx context.Context, id string) (Snapshot, error) {
 }
 
 // Find returns the newest backup, or the one whose id begins with a text. It fails if the archive has
-// backups of several nodes and neither a node nor an id is given.
+// backups of several nodes and neither a node nor an id is given, or if a wrong clock hides which is the newest.
 func (a *Archive) Find(ctx context.Context, node model.NodeName, id string) (Snapshot, error) {
 	const op = "origin/transfer/backup.Find"
 	ids, err := a.List(ctx, node)
@@ -146,6 +149,11 @@ func (a *Archive) Find(ctx context.Context, node model.NodeName, id string) (Sna
 		if _, of, _ := strings.Cut(newest, "-"); !strings.HasSuffix(one, "-"+of) {
 			return Snapshot{}, fault.New(op, fault.Conflict, "%s has backups of several nodes: name one of the nodes, or a backup", a.objects)
 		}
+	}
+
+	if now := a.idOf("", a.now().Add(maxSkew)); id == "" && newest > now && ids[0] <= now {
+		return Snapshot{}, fault.New(op, fault.Conflict, "the backup %s is dated in the future, so a clock is or was wrong, and it may not be the newest: "+
+			"name one from 'streamgate backup list'", newest)
 	}
 	return a.Snapshot(ctx, newest)
 }

@@ -54,7 +54,9 @@ step('fault 12: a moved origin lists the edge as missing while a firewall is in 
   await changeRecords('origin', '192.0.2.11');
 
   await eventually('the edge is listed', async () => /^away/.test((await edgeInList())?.error));
-  await eventually('a check names it', async () => /edge-1 does not answer/.test((await checksOf(server)).nodes?.detail));
+  await eventually('a check names it', async () =>
+    /edge-1 does not answer/.test((await checksOf(server)).nodes?.detail),
+  );
 });
 
 step('fault 12: then it calls the edge, whose DNS learns the new address', async () => {

@@ -2,6 +2,7 @@
 // are damaged, and at last it has only the backup of its first day.
 import assert from 'node:assert/strict';
 import { X509Certificate } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
 import { eventually } from '../../browser/shop.mjs';
 import { story } from '../../browser/story.mjs';
 import { installCommand, server, setupCommand, withPebble, world } from './fixture.mjs';
@@ -85,12 +86,67 @@ for (const [when, correct] of Object.entries({
   });
 }
 
+step('the backups of the wrong clock do not pass for the newest', async () => {
+  const { id } = await server.cli('backup create');
+  assert.match((await server.attempt('streamgate backup verify')).stderr, /dated in the future/);
+  await server.run(`streamgate backup verify ${id}`);
+});
+
 step('fault 4: its certificates are missing', async () => {
   await server.run(
     `systemctl stop streamgate; rm ${secrets}/node.pem ${secrets}/public.pem; systemctl start streamgate`,
   );
   await assertSiteWorks();
 });
+
+step('fault 8: a damaged index and public certificate are rebuilt', async () => {
+  await stop();
+  await server.run(
+    `truncate -s 1000 "$(ls ${data}/index/*.sst | head -1)"; truncate -s 0 ${data}/acme/certificate.pem`,
+  );
+
+  await start();
+  await assertSiteWorks();
+});
+
+/** Runs a section of the runbook between its first and last commands, with the backups of this site. */
+async function followRunbook(section, backup) {
+  const page = await readFile('docs/runbooks/damaged-files.md', 'utf8');
+  const blocksAfter = (heading) =>
+    [...page.slice(page.indexOf(heading)).matchAll(/```sh\n(.*?)```/gs)].map((m) => m[1]);
+  const [prepare, finish] = blocksAfter('# ');
+  const commands = blocksAfter(`## ${section}`)[0].replace(
+    /'s3:\S+ --credentials-file s3.ini/,
+    `/mnt/backups ${backup}`,
+  );
+
+  await server.run(`${prepare}${commands}${finish}rm -r "$ASIDE"`);
+}
+
+for (const [file, size, section] of [
+  ['events/MANIFEST', 0, 'Events'],
+  ['trust.json', 0, 'trust.json'],
+  ['blobs/MANIFEST', 16, 'Restore a backup'],
+]) {
+  step(`fault 8: with ${size} bytes of ${file}, it changes nothing and names a runbook that works`, async () => {
+    const checksums = () => server.run(`find ${data} -type f -exec sha256sum {} + | sort`);
+    const { id } = await server.cli('backup create');
+    await stop();
+    await server.run(`truncate -s ${size} ${data}/${file}`);
+    const before = await checksums();
+
+    const namesIt = new RegExp(`${data}/${file}.*docs/runbooks/damaged-files.md#`, 's');
+    await server.attempt('systemctl start streamgate');
+    await eventually('the log names it', async () => namesIt.test(await server.run('journalctl -u streamgate -n 10')));
+    const doctor = await server.attempt('streamgate doctor');
+    assert.equal(doctor.code, 1);
+    assert.match(doctor.stdout, namesIt);
+    assert.equal(await checksums(), before);
+
+    await followRunbook(section, id);
+    await assertSiteWorks();
+  });
+}
 
 step('fault 13: with 207 MiB free, it makes a backup to another disk', async () => {
   await server.run(
