@@ -96,6 +96,11 @@ func TestOutcomes(t *testing.T) {
 		"no trust record":    {func(s *site) { s.remove("trust.json") }, "trust.json", "trustjson", damage.Stops},
 		"newer trust record": {change: func(s *site) { s.write("trust.json", `{"format":99}`) }},
 		"no setup":           {func(s *site) { s.remove("setup.json") }, "setup.json", "setupjson", damage.Stops},
+		"no record of a restore": {func(s *site) {
+			s.write("restored.json", "{}")
+			must(s.t, damage.Remember(s.Config))
+			s.remove("restored.json")
+		}, "restored.json", "restoredjson", damage.Stops},
 		"setup deleted while it was off": {change: func(s *site) {
 			s.remove("setup.json")
 			must(s.t, damage.Remember(s.Config))

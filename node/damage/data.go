@@ -15,6 +15,7 @@ import (
 	"github.com/streamgate/streamgate/internal/security/acme"
 	"github.com/streamgate/streamgate/internal/storage/inventory"
 	"github.com/streamgate/streamgate/internal/storage/kv/inspect"
+	"github.com/streamgate/streamgate/node/passive"
 )
 
 const resetKeyBytes = 32
@@ -23,7 +24,8 @@ const resetKeyBytes = 32
 func Remember(c conf.Config) error {
 	const op = "node/damage.Remember"
 	s := search{Config: c}
-	for _, path := range []string{s.path("db"), s.path("events"), s.path("blobs"), trust.FileIn(c.Node.DataDir), studio.Path(c)} {
+	parts := []string{s.path("db"), s.path("events"), s.path("blobs"), trust.FileIn(c.Node.DataDir), studio.Path(c), passive.File(c)}
+	for _, path := range parts {
 		if isMissing(path) {
 			continue
 		}
@@ -120,6 +122,11 @@ func (s *search) checkRecords() {
 	}
 	if _, err := trust.ReadPromotions(s.Node.DataDir); fault.KindOf(err) == fault.Corrupt {
 		s.found.stop(record, corrupt, "trustjson")
+	}
+
+	// Without it, a passive copy would pay and send emails. One that is only damaged keeps the copy passive.
+	if restored := passive.File(s.Config); isMissing(restored) && inventory.Has(restored) {
+		s.found.stop(restored, missing, "restoredjson")
 	}
 
 	if !s.HasStudioSetup() {

@@ -64,7 +64,7 @@ var importRules = map[string][]string{
 	"node/passive":  {"internal"},
 	"node/settings": {"chain/chains", "chain/operator", "internal", "node/doctor", "origin"},
 	"node/replay":   {"chain", "internal"},
-	"node/damage":   {"actors/admin/trust", "cluster/admission", "cluster/membership", "internal"},
+	"node/damage":   {"actors/admin/trust", "cluster/admission", "cluster/membership", "internal", "node/passive"},
 	"node/migrate":  {"internal", "node/damage", "origin"},
 	"node/restore":  {"actors/admin/trust", "internal", "node/damage", "node/passive", "origin"},
 	"node/setup":    {"cluster/admission", "internal"},

@@ -53,38 +53,47 @@ func isTried(kind, state string, random *rand.Rand) bool {
 }
 
 // usedBytes is more than the site writes to any file. Logs are preallocated far beyond it.
-const usedBytes = 4 << 20
+const usedBytes = 1 << 20
 
 func TestDamagedFiles(t *testing.T) {
 	tier.Slow(t)
 	t.Logf("seed %d", *seed)
 
+	for _, state := range []string{"stopped", "killed"} {
+		t.Run(state, func(t *testing.T) {
+			t.Parallel()
+			siteIn(t, state).damageEachKind(t, state)
+		})
+	}
+}
+
+// siteIn returns a site that has been stopped or killed.
+func siteIn(t *testing.T, state string) *site {
 	s := newSite(t)
 	s.addVideo(t)
 	s.addUnfinishedUpload(t)
 	must(t, s.Stop())
 
-	s.start(t) // a second run gives each database a second table and value log
-	s.addVideo(t)
-	must(t, s.Stop())
-	s.damageEachKind(t, "stopped")
-
-	s.start(t)
+	s.start(t) // so that the databases have older tables and value logs too
 	s.addVideo(t)
 	if said := s.doctor(t); !strings.Contains(said, "no damage found") {
 		t.Errorf("doctor, while the node runs: %s", said)
 	}
-	s.Kill()
-	s.damageEachKind(t, "killed")
+
+	if state == "killed" {
+		s.Kill()
+	} else {
+		must(t, s.Stop())
+	}
+	return s
 }
 
-// damageEachKind runs all cases on copies of the site's present files, and then puts those back.
+// damageEachKind runs each case on a copy of the site's present files.
 func (s *site) damageEachKind(t *testing.T, state string) {
 	image := filepath.Join(t.TempDir(), "image")
 	copyFolder(t, s.dir, image)
-	defer copyFolder(t, image, s.dir)
 
-	t.Run(state+"/intact", func(t *testing.T) {
+	t.Run("intact", func(t *testing.T) {
 		s.start(t)
 		s.assertServesEverything(t)
 	})
@@ -100,7 +109,7 @@ func (s *site) damageEachKind(t *testing.T, state string) {
 				continue
 			}
 
-			t.Run(state+"/"+strings.ReplaceAll(kind, "/", ":")+"/"+how, func(t *testing.T) {
+			t.Run(strings.ReplaceAll(kind, "/", ":")+"/"+how, func(t *testing.T) {
 				if len(matches) == 0 {
 					t.Fatal("the site has no such file")
 				}
@@ -112,7 +121,7 @@ func (s *site) damageEachKind(t *testing.T, state string) {
 			})
 		}
 	}
-	t.Logf("%s: %v", state, outcomes)
+	t.Log(outcomes)
 }
 
 func copyFolder(t *testing.T, from, to string) {
