@@ -1,6 +1,9 @@
 package doctor
 
 import (
+	"errors"
+	"io/fs"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -17,13 +20,19 @@ func addDamage(c conf.Config, all []cli.Finding) []cli.Finding {
 	if c.Node.StagedUpgrades {
 		problems = append(problems, damage.FindInReleases(filepath.Join(c.Node.DataDir, "releases"))...)
 	}
+
 	if len(problems) == 0 {
+		if _, err := os.ReadDir(c.Node.DataDir); errors.Is(err, fs.ErrPermission) {
+			return append(all, warn(what, "run doctor with sudo", "not checked: %v", err))
+		}
 		return append(all, good(what, "no damage found"))
 	}
 
-	// Other checks advise making a new key, which would lose the data that the old one protects.
+	// Other checks have the wrong remedy for these files: a new master key, for example, would lose all videos.
 	all = slices.DeleteFunc(all, func(f cli.Finding) bool {
-		return !f.OK && slices.ContainsFunc(problems, func(p damage.Problem) bool { return strings.Contains(f.Says, p.Path) })
+		return !f.OK && slices.ContainsFunc(problems, func(p damage.Problem) bool {
+			return p.Outcome != damage.Warns && strings.Contains(f.Says, p.Path)
+		})
 	})
 
 	for _, p := range problems {
