@@ -77,8 +77,15 @@ export async function checksOf(on) {
 }
 
 /** Waits until a check has a state, and returns it. */
-export const awaitCheck = (on, name, state) =>
-  eventually(`the check ${name} is ${state}`, async () => {
-    const check = (await checksOf(on))[name];
-    return check?.state === state && check;
+export async function awaitCheck(on, name, state) {
+  let check;
+  const hasState = async () => {
+    check = (await checksOf(on))[name];
+    return check?.state === state;
+  };
+
+  await eventually(`the check ${name} is ${state}`, hasState).catch((e) => {
+    throw new Error(`${e.message}: ${JSON.stringify(check)}`);
   });
+  return check;
+}

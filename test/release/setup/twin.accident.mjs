@@ -96,7 +96,7 @@ step('the site makes a backup before it has the pass that it sells', async () =>
 
   // The first pass may have prompted a backup, and the next would then follow only after ten minutes.
   await server.run('systemctl restart streamgate');
-  await awaitCheck(server, 'paying_account', 'ok');
+  await awaitCheck(server, 'cards', 'ok');
 });
 
 step('fault 5: a new collection prompts a backup, and gets a member', async () => {
