@@ -72,7 +72,7 @@ groups:
 
   - name: test-accidents
     about: "one server's first year: wrong clocks, damaged files, restores, a twin and new addresses; PGO=off"
-    includes: [test-accidents-server, test-accidents-files]
+    includes: [test-accidents-server, test-accidents-files, test-accidents-passes]
 
 suites:
   # What CI runs.
@@ -413,6 +413,15 @@ suites:
     run: |
       test/faults/chaos/run.sh -n 10 -seed 1 -bite
       test/faults/chaos/run.sh -outage 20s
+
+  - name: test-accidents-passes
+    about: a restored origin adopts its own collections and no stranger's; a backup from a full disk
+    tier: test-release
+    part_of: test-payments
+    needs: [setup, setup-contracts, build]
+    machine: idle
+    once: true
+    run: go test -vet=off -count=1 -parallel 4 -timeout 20m -v ./test/faults/payments -run 'TestRestoreAdopts|TestBackupToAnotherDisk'
 
   - name: test-accidents-files
     about: each kind of stored file is emptied, truncated and removed, after a stop and after kill -9; SEED=n
