@@ -56,7 +56,10 @@ func (n *node) watchAdvertisedAddress(ctx context.Context) error {
 		}
 
 		m, hasMoved := n.Admission.Moved()
-		if hasMoved && m.MayFollow(&n.Conf) && m.To.String() != n.Conf.Cluster.AdvertiseHost {
+		inUse := n.Conf.Cluster.AdvertiseHost
+		mustFollow := hasMoved && m.MayFollow(&n.Conf) && m.To.String() != inUse
+		hasMovedBack := !hasMoved && inUse != n.FileConf.Cluster.AdvertiseHost
+		if mustFollow || hasMovedBack {
 			n.Restart()
 		}
 

@@ -173,7 +173,7 @@ func (c cluster) withExpiry(name model.NodeName, problem string) string {
 	if !hasExpired {
 		return problem
 	}
-	return fmt.Sprintf("its certificate expired on %s, so it must be removed and invited again; %s", at.Format(time.DateOnly), problem)
+	return fmt.Sprintf("the last certificate that this origin knows of expired on %s: remove the node and invite it again; %s", at.Format(time.DateOnly), problem)
 }
 
 func (c cluster) gone(name model.NodeName) (membership.Gone, bool) {

@@ -26,6 +26,11 @@ const awaitEdge = () =>
   );
 const memberWatchesAtEdge = () => memberWatches(video, `https://edge-1.${zone}`);
 
+async function awaitAddressOfEdge() {
+  await eventually('the origin names its address', async () => (await lookUp(`edge-1.${zone}`, ip.origin)) === ip.edge);
+  await awaitEdge();
+}
+
 /** Changes what the domain's owner must change: the records outside the cluster's zone. */
 async function changeRecords(name, address) {
   records = records.replace(new RegExp(`${ip[name]}$`, 'gm'), address);
@@ -79,11 +84,15 @@ step('fault 12: an edge follows its new address, and says so', async () => {
   await world('move_machine', '2', '198.51.100.22');
   await changeRecords('edge', '198.51.100.22');
 
-  await eventually(
-    'the origin names the new address',
-    async () => (await lookUp(`edge-1.${zone}`, ip.origin)) === ip.edge,
-  );
-  await awaitEdge();
+  await awaitAddressOfEdge();
   await memberWatchesAtEdge();
   assert.match(await edge.run('streamgate doctor'), /moved from 198\.51\.100\.2 to 198\.51\.100\.22/);
+});
+
+step('fault 12: the edge also follows when it gets its former address back', async () => {
+  await world('move_machine', '2', '198.51.100.2');
+  await changeRecords('edge', '198.51.100.2');
+
+  await awaitAddressOfEdge();
+  await memberWatchesAtEdge();
 });
