@@ -253,14 +253,14 @@ step('the destination of backups cannot be written', async (t) => {
   await server.run('streamgate backup verify');
 });
 
-step('the volume with the videos is missing after a restart', async (t) => {
+step('the videos are lost, and the operator starts the site without them', async (t) => {
   const blobs = '/var/lib/streamgate/data/blobs';
   const whileStopped = async (commands) => {
     await server.run(`systemctl stop streamgate; ${commands}; systemctl start streamgate`);
     await eventually('the site is back', () => checks().catch(() => undefined));
   };
 
-  await whileStopped(`mv ${blobs} /root/blobs`);
+  await whileStopped(`mv ${blobs} /root/blobs; rmdir /var/lib/streamgate/data/expected/blobs`);
   await awaitFailure(t, 'videos', Date.now(), /nothing is stored of "film"/);
   await assertNothingIsSold();
 
