@@ -37,12 +37,14 @@ func (n *node) endWhenAddressChanges(ctx context.Context) error {
 	}
 }
 
-// followNewAddress lets a starting node advertise the address at which origins have last seen it.
-func (b *Base) followNewAddress() {
-	if m, hasMoved := b.Admission.Moved(); hasMoved && m.MayFollow(&b.Conf) {
+// followNewAddress lets a starting node advertise the address that its machine has now.
+func (b *Base) followNewAddress(*Parts) error {
+	b.configuredHost = b.Conf.Cluster.AdvertiseHost
+	if m, hasMoved := admission.FindMove(&b.Conf); hasMoved && m.IsLocal {
 		b.Log.Warn("the machine's address has changed", zap.Stringer("from", m.From), zap.Stringer("to", m.To))
 		b.Conf.ReplaceAddress(m.From.String(), m.To.String())
 	}
+	return nil
 }
 
 // watchAdvertisedAddress finds out whether a new address is why other nodes do not reach this one.
@@ -57,8 +59,8 @@ func (n *node) watchAdvertisedAddress(ctx context.Context) error {
 
 		m, hasMoved := n.Admission.Moved()
 		inUse := n.Conf.Cluster.AdvertiseHost
-		mustFollow := hasMoved && m.MayFollow(&n.Conf) && m.To.String() != inUse
-		hasMovedBack := !hasMoved && inUse != n.FileConf.Cluster.AdvertiseHost
+		mustFollow := hasMoved && m.IsLocal && m.To.String() != inUse
+		hasMovedBack := !hasMoved && inUse != n.configuredHost
 		if mustFollow || hasMovedBack {
 			n.Restart()
 		}
@@ -84,13 +86,17 @@ func (b *Base) addressCheck() []health.Reason {
 		return nil
 	}
 
-	if !m.MayFollow(&b.Conf) {
+	if !m.IsLocal {
 		return []health.Reason{{Code: code, Warning: true, Says: m.String() + ", so other nodes may not reach it", Fix: m.Remedy()}}
 	}
-	if host, _, _ := admission.PublicHost(PublicURL(&b.Conf)); host == m.From.String() {
-		return []health.Reason{{Code: code, Warning: true,
-			Says: "this machine's address is now " + m.To.String() + ", but viewers are still sent to " + host,
-			Fix:  "Remove the node, and let it join again (docs/runbooks/new-address.md)"}}
+
+	if host, _, _ := admission.PublicHost(PublicURL(&b.Conf)); host != m.From.String() {
+		return nil
 	}
-	return nil
+	fix := "Remove the node, and let it join again"
+	if b.Conf.ServesCreators() {
+		fix = "Replace the address everywhere in the configuration, and restart the node"
+	}
+	return []health.Reason{{Code: code, Warning: true, Fix: fix + " (docs/runbooks/new-address.md)",
+		Says: "this machine's address is now " + m.To.String() + ", but its public URL still has " + m.From.String()}}
 }

@@ -54,7 +54,7 @@ func (b *Base) askOrigins(p *Parts) error {
 
 	cfg.IsAlone = b.Restored.IsPassive()
 	cfg.Live = b.originsInView
-	cfg.Advertised, _ = netip.ParseAddr(c.AdvertiseHost) // a name follows its records
+	cfg.Advertised, _ = netip.ParseAddr(b.configuredHost) // a name follows its records
 
 	b.Admission = admission.NewRenewer(cfg)
 	ctx, cancel := context.WithTimeout(context.Background(), firstAnswer)
@@ -62,7 +62,6 @@ func (b *Base) askOrigins(p *Parts) error {
 	if err := b.Admission.Fetch(ctx, true); err != nil {
 		b.Log.Info("no other origin answered; starting with the secrets on disk", zap.Error(err))
 	}
-	b.followNewAddress()
 
 	own := c.Advertised(c.GossipAddr)
 	for _, s := range b.Admission.Seeds() {

@@ -92,6 +92,8 @@ type Base struct {
 	started  time.Time
 	database model.Database // with which the node joins
 
+	configuredHost string // cluster.advertise_host, which Conf lacks if the machine has lost it
+
 	restart    chan struct{} // capacity 1
 	reloadable []Reloadable
 	shared     []any // see Shared
@@ -134,7 +136,7 @@ func newBase(
 	if err := b.startTracing(ctx, &parts); err != nil {
 		return nil, parts, err
 	}
-	steps := []func(*Parts) error{b.watchMachine, b.openTrust, b.openAuthorities, b.mendCertificates,
+	steps := []func(*Parts) error{b.watchMachine, b.openTrust, b.openAuthorities, b.followNewAddress, b.mendCertificates,
 		func(p *Parts) error { return b.guardRestored(ctx, p) }, b.askOrigins, b.loadNodeCertificate, b.certifyRoles}
 	if !model.OnlyTranscodes(c.Roles) {
 		steps = append(steps, b.openTrial, b.openSecrets, b.openData, b.readChains, b.join, b.steer, b.shareSite)

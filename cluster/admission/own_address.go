@@ -27,7 +27,7 @@ func (s seenAddress) after(seenFrom string, advertised netip.Addr, own []netip.A
 	}
 
 	// Another origin may be reached over a private network, or by the other version of IP.
-	if seen.Is4() == advertised.Is4() && machine.IsPublic(seen) == machine.IsPublic(advertised) {
+	if isSameKind(seen, advertised) {
 		s.Latest = seen
 	}
 	return s
@@ -36,37 +36,62 @@ func (s seenAddress) after(seenFrom string, advertised netip.Addr, own []netip.A
 // Move is a change of the machine's address that the node's configuration lacks.
 type Move struct {
 	From netip.Addr
-	To   netip.Addr // where origins see the node; zero until one has
-	// IsLocal is true if To is an address of the machine. Other nodes then certainly reach it there.
+	To   netip.Addr // where origins see the node, or else its default route's; zero if there is neither
+	// IsLocal is true if To is an address of the machine, which the node then uses. Behind NAT, it may be only the outgoing
+	// traffic that has moved.
 	IsLocal bool
 }
 
+// move takes the machine's addresses, that of its default route first.
 func (s seenAddress) move(advertised netip.Addr, own []netip.Addr) (m Move, hasMoved bool) {
 	if !advertised.IsValid() || s.Agreed != advertised || slices.Contains(own, advertised) {
 		return m, false
 	}
 
-	if s.Latest == advertised {
-		return Move{From: advertised}, s.WasLocal
+	m = Move{From: advertised}
+	switch {
+	case s.Latest != advertised && (!s.WasLocal || slices.Contains(own, s.Latest)):
+		m.To = s.Latest
+	case !s.WasLocal:
+		return Move{}, false
+	case len(own) > 0 && isSameKind(own[0], advertised): // a lone origin has nobody to ask
+		m.To = own[0]
+	case s.Latest != advertised:
+		m.To = s.Latest
 	}
-	return Move{From: advertised, To: s.Latest, IsLocal: slices.Contains(own, s.Latest)}, true
+
+	m.IsLocal = slices.Contains(own, m.To)
+	return m, true
+}
+
+// isSameKind reports whether one address can stand for another: both are of one version of IP, and public or private.
+func isSameKind(a, b netip.Addr) bool {
+	return a.Is4() == b.Is4() && machine.IsPublic(a) == machine.IsPublic(b) && a.IsLoopback() == b.IsLoopback()
+}
+
+// ownAddresses lists those of the machine, that of its default route first.
+func ownAddresses() []netip.Addr {
+	if main, found := machine.Address(); found {
+		return append([]netip.Addr{main}, machine.Addresses()...)
+	}
+	return machine.Addresses()
 }
 
 // Moved reports whether the machine has lost RenewerConfig.Advertised.
-func (k *Renewer) Moved() (Move, bool) {
-	return k.last.Load().Seen.move(k.Advertised, machine.Addresses())
-}
+func (k *Renewer) Moved() (Move, bool) { return k.last.Load().Seen.move(k.Advertised, ownAddresses()) }
 
-// MayFollow reports whether a node can use the new address without its operator. Behind NAT, it may be only the
-// outgoing traffic that has moved. An origin's address is also in invitations and in the delegation.
-func (m Move) MayFollow(c *conf.Config) bool { return m.IsLocal && !c.ServesCreators() }
+// FindMove is Moved for a node that does not run yet.
+func FindMove(c *conf.Config) (Move, bool) {
+	advertised, _ := netip.ParseAddr(c.Cluster.AdvertiseHost) // a name follows its records
+	return readMemory(MemoryIn(c.Node.DataDir)).Seen.move(advertised, ownAddresses())
+}
 
 // String says what has changed.
 func (m Move) String() string {
 	if !m.To.IsValid() {
 		return "this node advertises " + m.From.String() + ", which is not an address of this machine any more"
 	}
-	return "this node advertises " + m.From.String() + ", but origins now see it at " + m.To.String()
+	return "this node advertises " + m.From.String() + ", but is now seen at " + m.To.String()
 }
 
 // Remedy says which settings to change.

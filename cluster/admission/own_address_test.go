@@ -22,7 +22,9 @@ func TestMoveIsFoundOnlyAfterOriginsHaveAgreedWithTheConfiguration(t *testing.T)
 	}{
 		"nothing has changed":            {old, old, old, old, Move{}},
 		"a new address of the machine":   {old, old, next, next, Move{From: advertised, To: moved, IsLocal: true}},
-		"and no origin has answered":     {old, old, next, "", Move{From: advertised}},
+		"and no origin has answered":     {old, old, next, "", Move{From: advertised, To: moved, IsLocal: true}},
+		"a move behind NAT":              {old, old, inner, next, Move{From: advertised, To: moved}},
+		"before an origin has answered":  {old, old, inner, "", Move{From: advertised}},
 		"a new address of the NAT":       {inner, old, inner, next, Move{From: advertised, To: moved}},
 		"a second address":               {old, old, old + " " + next, next, Move{}},
 		"traffic always left elsewhere":  {inner, next, inner, next, Move{}},

@@ -95,11 +95,7 @@ type Renewer struct {
 func NewRenewer(cfg RenewerConfig) *Renewer {
 	k := &Renewer{RenewerConfig: cfg, part: earliest + rand.Float64()*(latest-earliest), ask: make(chan struct{}, 1)}
 	k.Log = cfg.Log.Named("admission")
-	var m savedBundle
-	if raw, err := os.ReadFile(cfg.Memory); err == nil {
-		_ = json.Unmarshal(raw, &m) // without it, the configuration has to do
-	}
-	k.last.Store(&m)
+	k.last.Store(readMemory(cfg.Memory))
 	return k
 }
 

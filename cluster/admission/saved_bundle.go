@@ -1,6 +1,10 @@
 package admission
 
-import "path/filepath"
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+)
 
 // savedBundle is what a node remembers of the last bundle.
 type savedBundle struct {
@@ -15,6 +19,14 @@ type savedBundle struct {
 
 // MemoryIn returns RenewerConfig.Memory for a node's data folder.
 func MemoryIn(dataDir string) string { return filepath.Join(dataDir, "admission.json") }
+
+func readMemory(path string) *savedBundle {
+	var m savedBundle
+	if raw, err := os.ReadFile(path); err == nil {
+		_ = json.Unmarshal(raw, &m) // without it, the configuration has to do
+	}
+	return &m
+}
 
 // Domains returns the public hosts of all admitted nodes, as far as this node knows.
 func (k *Renewer) Domains() []string { return k.last.Load().Domains }

@@ -55,9 +55,11 @@ type Site struct {
 	RereadFunds func(context.Context)
 	Cards       *cards.Service
 	IsGone      func(model.OfferPlan) bool // reports a price whose pass has lost its last video
-	Mail        *mail.Outbox
-	Backups     *backup.Service
-	Restored    health.Check // warns of a passive copy, or of a second one
+	// ChargedInVain names the passes whose members pay although they open no video.
+	ChargedInVain func() []string
+	Mail          *mail.Outbox
+	Backups       *backup.Service
+	Restored      health.Check // warns of a passive copy, or of a second one
 
 	startedAt time.Time
 	lostAt    time.Time // when a chain was last found to be lost
@@ -84,7 +86,8 @@ type facts struct {
 	mail     *mail.Health
 	backups  *backup.Health
 
-	hasEmptySale bool // a pass with a price by card has lost its last video
+	hasEmptySale  bool // a pass with a price by card has lost its last video
+	chargedInVain []string
 }
 
 // Look implements alert.Source.
@@ -105,6 +108,7 @@ func (s *Site) Look(ctx context.Context) []alert.Finding {
 	if s.Cards != nil {
 		f.cards = new(s.Cards.Health())
 		f.hasEmptySale = slices.ContainsFunc(f.cards.Prices, s.IsGone)
+		f.chargedInVain = s.ChargedInVain()
 	}
 	if s.Mail.IsOn() {
 		f.mail = new(s.Mail.Health())

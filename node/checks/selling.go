@@ -160,6 +160,10 @@ func (f facts) checkCards(others []alert.Finding) alert.Finding {
 		warnings = append(warnings, problem{"a pass has lost its last video, so it is not sold",
 			"publish a video for it, or end its prices; 'streamgate passes list' names it"})
 	}
+	if len(f.chargedInVain) > 0 {
+		warnings = append(warnings, problem{fmt.Sprintf("members of %.80q are still charged, but it opens no video", f.chargedInVain[0]),
+			"let its holders watch a video, or stop its renewals under Passes in the studio"})
+	}
 	if h.Problem != "" {
 		warnings = append(warnings, problem{h.Problem, "see the limits in docs/cards.md"})
 	}

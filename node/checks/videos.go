@@ -35,10 +35,12 @@ type Catalog interface {
 type Content interface {
 	Owners(context.Context) ([]model.VideoID, error)
 	Holders(ctx context.Context, cid string) ([]model.VideoID, error)
+	HasDamage() bool
+	Damaged(context.Context) ([]model.VideoID, error)
 }
 
-// Library finds the published videos of which the content store has nothing. It reads no content, so only a backup
-// finds single damaged blocks. Safe for concurrent use.
+// Library finds the published videos of which the content store has nothing. It reads no content, so it learns of single
+// damaged blocks only once a viewer or an export has met one. Safe for concurrent use.
 type Library struct {
 	Catalog Catalog
 	Content Content
@@ -51,6 +53,7 @@ type Library struct {
 type stock struct {
 	stored  int      // visible videos that have content
 	missing []string // the titles of those that should have it
+	damaged []string // the titles of those with a corrupt block, which do not count as stored
 	// lacking has the chains that visible videos need and the origin lacks, each with the title of one such video.
 	lacking map[model.ChainID]string
 }
@@ -65,35 +68,33 @@ func (l *Library) Run(ctx context.Context) error {
 
 	var nextSearch time.Time
 	for {
-		if time.Now().Before(nextSearch) { // only a chain is lacking, for which the store need not be listed again
-			found := *l.last.Load()
+		switch last := l.last.Load(); {
+		case !time.Now().Before(nextSearch) || l.Content.HasDamage():
+			if found, err := l.search(ctx); err == nil { // the check of the nodes reports a database that fails
+				l.last.Store(&found)
+				nextSearch = time.Time{}
+				if !found.lacksContent() {
+					nextSearch = time.Now().Add(searchEvery)
+				}
+			}
+		case len(last.lacking) > 0: // for a chain, the store need not be listed again
+			found := *last
 			found.lacking = l.lackingChains(l.Catalog.Gated())
 			l.last.Store(&found)
-		} else if found, err := l.search(ctx); err == nil { // the check of the nodes reports a database that fails
-			l.last.Store(&found)
-			if len(found.missing) == 0 {
-				nextSearch = time.Now().Add(searchEvery)
-			}
-		}
-
-		pause := searchAgain
-		if found := l.last.Load(); found != nil && len(found.lacking) == 0 {
-			pause = max(time.Until(nextSearch), searchAgain)
 		}
 
 		select {
 		case <-ctx.Done():
 			return nil
-		case <-time.After(pause):
+		case <-time.After(searchAgain):
 		}
 	}
 }
 
-// LacksContent reports whether the last search has found a video without content.
-func (l *Library) LacksContent() bool {
-	found := l.last.Load()
-	return found != nil && len(found.missing) > 0
-}
+func (s *stock) lacksContent() bool { return s != nil && len(s.missing)+len(s.damaged) > 0 }
+
+// LacksContent reports whether the last search has found a video without content, or with a damaged block.
+func (l *Library) LacksContent() bool { return l.last.Load().lacksContent() }
 
 func (l *Library) search(ctx context.Context) (found stock, err error) {
 	owners, err := l.Content.Owners(ctx)
@@ -105,6 +106,11 @@ func (l *Library) search(ctx context.Context) (found stock, err error) {
 		hasBlocks[id] = true
 	}
 
+	damaged, err := l.Content.Damaged(ctx)
+	if err != nil {
+		return found, err
+	}
+
 	gated := l.Catalog.Gated()
 	found.lacking = l.lackingChains(gated)
 
@@ -112,6 +118,8 @@ func (l *Library) search(ctx context.Context) (found stock, err error) {
 	for _, v := range gated {
 		switch {
 		case !v.Visible:
+		case slices.Contains(damaged, v.ID):
+			found.damaged = append(found.damaged, v.Title)
 		case hasBlocks[v.ID]:
 			found.stored++
 		case suspects < maxSuspects:
@@ -166,7 +174,7 @@ func (l *Library) isMissing(ctx context.Context, id model.VideoID) (bool, error)
 }
 
 func (f facts) hasLostAllVideos() bool {
-	return f.stock != nil && f.stock.stored == 0 && len(f.stock.missing) > 0
+	return f.stock.lacksContent() && f.stock.stored == 0
 }
 
 func (f facts) checkVideos() alert.Finding {
@@ -179,6 +187,10 @@ func (f facts) checkVideos() alert.Finding {
 			fmt.Sprintf("nothing is stored of %.100q and at least %d more", f.stock.missing[0], len(f.stock.missing)-1),
 			"check that the disk with the folder blobs of node.data_dir is mounted, and restart the origin. If it is lost, " +
 				"restore a backup from before (docs/runbooks/restore.md), or replace or unpublish these videos"})
+	case len(f.stock.damaged) > 0:
+		return finding(name, check.Failing, "published videos are damaged, so parts of them cannot be played", problem{
+			fmt.Sprintf("the store has corrupt blocks of %.100q and at least %d more", f.stock.damaged[0], len(f.stock.damaged)-1),
+			"check the disk. Then restore a backup (docs/runbooks/damaged-files.md#video-content), or replace or unpublish these videos"})
 	}
 	return ok(name, "no published video is missing", "the store has content for each published video")
 }

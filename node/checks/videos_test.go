@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/check"
 	"github.com/streamgate/streamgate/origin/catalog"
 )
 
@@ -14,7 +15,13 @@ type shelf struct {
 	videos []model.Video
 	owners []model.VideoID
 	blocks []string
+
+	damaged []model.VideoID
 }
+
+func (s shelf) HasDamage() bool { return len(s.damaged) > 0 }
+
+func (s shelf) Damaged(context.Context) ([]model.VideoID, error) { return s.damaged, nil }
 
 func (shelf) Loaded() <-chan struct{} { return nil }
 
@@ -50,5 +57,29 @@ func TestOnlyPublishedVideosWithoutContentAreMissing(t *testing.T) {
 	found, err := (&Library{Catalog: s, Content: s}).search(t.Context())
 	if err != nil || found.stored != 1 || !slices.Equal(found.missing, []string{"lost"}) {
 		t.Errorf("%+v, %v", found, err)
+	}
+}
+
+func TestDamagedVideoFailsTheCheckAndTheLastOnePausesSales(t *testing.T) {
+	s := shelf{owners: []model.VideoID{"first", "second", "draft"},
+		videos: []model.Video{{ID: "first", State: model.Published}, {ID: "second", State: model.Published}, {ID: "draft"}}}
+
+	for _, c := range []struct {
+		damaged  []model.VideoID
+		want     check.State
+		isPaused bool
+	}{
+		{[]model.VideoID{"draft"}, check.OK, false},
+		{[]model.VideoID{"first"}, check.Failing, false},
+		{[]model.VideoID{"first", "second"}, check.Failing, true},
+	} {
+		s.damaged = c.damaged
+		found, err := (&Library{Catalog: s, Content: s}).search(t.Context())
+		f := healthy()
+		f.stock = &found
+
+		if got := f.checkVideos(); err != nil || got.State != c.want || (f.pauses()[base] != "") != c.isPaused {
+			t.Errorf("with %v damaged: %+v, pauses %v, %v", c.damaged, got, f.pauses(), err)
+		}
 	}
 }

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"net"
 	"net/http"
-	"net/netip"
 	"slices"
 	"strings"
 	"sync"
@@ -44,14 +43,11 @@ func checkContact(ctx context.Context, c conf.Config) []cli.Finding {
 // checkMove finds that the machine has lost the address which the node advertises.
 func checkMove(c conf.Config) []cli.Finding {
 	const what = "new address"
-	cfg := admission.RenewerConfig{Memory: admission.MemoryIn(c.Node.DataDir), Log: zap.NewNop()}
-	cfg.Advertised, _ = netip.ParseAddr(c.Cluster.AdvertiseHost) // a name follows its records
-
-	m, hasMoved := admission.NewRenewer(cfg).Moved()
+	m, hasMoved := admission.FindMove(&c)
 	switch {
 	case !hasMoved:
 		return nil
-	case m.MayFollow(&c):
+	case m.IsLocal:
 		return []cli.Finding{warn(what, m.Remedy(), "the machine has moved from %s to %s, and the node follows by itself", m.From, m.To)}
 	}
 	return []cli.Finding{bad(what, m.Remedy(), "%v", m)}

@@ -23,6 +23,7 @@ func (r *role) buildChecks() (err error) {
 	site.Restored = r.Restored.Check
 	site.Cards = r.cards
 	site.IsGone = r.catalog.IsGone
+	site.ChargedInVain = r.chargedInVain
 	site.Mail = r.outbox
 	site.Settings = r.settings.Effective
 
@@ -40,6 +41,28 @@ func (r *role) buildChecks() (err error) {
 	}
 	r.parts.Status = r.monitor
 	return nil
+}
+
+// chargedInVain names the passes that are not on sale and open no video, although Stripe renews them. A collection that
+// was adopted after a restore is such a pass.
+func (r *role) chargedInVain() (names []string) {
+	all, idle := r.passes.Collections.List(), map[model.Address]bool{}
+	for _, c := range all {
+		if r.catalog.OpensNothing(model.TokenRef{Chain: c.Chain, Contract: c.Contract}) && len(r.cards.OpenSales(c.Contract)) == 0 {
+			idle[c.Contract] = true
+		}
+	}
+	if len(idle) == 0 {
+		return nil
+	}
+
+	members := r.cards.RenewingIn(idle)
+	for _, c := range all {
+		if members[c.Contract] > 0 {
+			names = append(names, c.Name)
+		}
+	}
+	return names
 }
 
 // siteNamer returns a function that names the site in emails to its team.

@@ -165,6 +165,16 @@ func (c *Catalog) IsGone(price model.OfferPlan) bool {
 	return err == nil && stock == Gone
 }
 
+// OpensNothing reports whether a membership of a pass is known to open no video, now or soon. It does not wait for the
+// index.
+func (c *Catalog) OpensNothing(pass model.TokenRef) bool {
+	if c.isLoading() {
+		return false
+	}
+	best := c.useOf(plans.Goods{Pass: pass, Expires: true}).best
+	return best != available && best != coming
+}
+
 // StockOf says whether a price by card has videos for its buyers.
 func (c *Catalog) StockOf(price model.OfferPlan) (Stock, error) {
 	const op = "origin/catalog.StockOf"

@@ -71,6 +71,10 @@ func (a *adapter) View(_ context.Context, c cid.Cid, callback func([]byte) error
 		}
 		return callback(v)
 	})
+
+	if err != nil && fault.KindOf(err) == fault.Corrupt {
+		a.store.damaged.note(c)
+	}
 	return missing(err, c)
 }
 

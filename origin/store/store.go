@@ -47,6 +47,7 @@ type Store struct {
 	keep    func(model.VideoID) bool
 	metrics *Metrics
 	reads   blockstore.Blockstore
+	damaged damagedBlocks
 	mu      sync.RWMutex // locked for reading by puts and for writing by drops
 }
 

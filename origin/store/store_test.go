@@ -141,6 +141,16 @@ func TestDamagedBlockIsCorruptIfVerified(t *testing.T) {
 	if _, err := s.Block(t.Context(), blob.CID); fault.KindOf(err) != fault.Corrupt {
 		t.Fatalf("got %v, want corrupt", err)
 	}
+
+	if videos, err := s.Damaged(t.Context()); err != nil || len(videos) != 1 || videos[0] != "v" {
+		t.Errorf("damaged: %v, %v", videos, err)
+	}
+	if _, err := s.Drop(t.Context(), "v"); err != nil {
+		t.Fatal(err)
+	}
+	if videos, err := s.Damaged(t.Context()); err != nil || len(videos) > 0 || s.HasDamage() {
+		t.Errorf("damaged after the video is deleted: %v, %v", videos, err)
+	}
 }
 
 func TestFolderDoesNotDependOnTheOrderOfItsEntries(t *testing.T) {

@@ -37,12 +37,30 @@ func (s *Service) Renewals(contract model.Address) (out Renewals) {
 	return out
 }
 
+// RenewingIn counts the memberships of some collections that Stripe would charge again, in one pass over the orders.
+func (s *Service) RenewingIn(contracts map[model.Address]bool) map[model.Address]int {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+
+	counts := map[model.Address]int{}
+	for id, o := range s.orders {
+		if contracts[o.Contract] && s.isRenewing(o) && !s.stops[id] {
+			counts[o.Contract]++
+		}
+	}
+	return counts
+}
+
+// isRenewing needs s.mu.
+func (s *Service) isRenewing(o order) bool {
+	isOldTest := o.Test && s.account != nil && s.account.Live
+	return !isOldTest && o.Subscription.StopRenewing() != entitlement.GoOn
+}
+
 // renewingOrders needs s.mu.
 func (s *Service) renewingOrders(contract model.Address) (ids []string) {
-	isLive := s.account != nil && s.account.Live
 	for id, o := range s.orders {
-		isOldTest := o.Test && isLive
-		if o.Contract == contract && !isOldTest && o.Subscription.StopRenewing() != entitlement.GoOn {
+		if o.Contract == contract && s.isRenewing(o) {
 			ids = append(ids, id)
 		}
 	}

@@ -17,6 +17,28 @@ import (
 // can belong to a backup that is being made or was interrupted.
 const grace = 48 * time.Hour
 
+// afterGap is how long the backups from before a long gap outlast their time.
+const afterGap = 7 * 24 * time.Hour
+
+// keptAsOf returns the time from which the ages of backups count. That is now, unless a gap longer than keep has just
+// ended. A clock that is far ahead looks like such a gap, and one start with it must not delete all earlier backups.
+func keptAsOf(ids []string, now time.Time, keep time.Duration) time.Time {
+	var previous time.Time
+	for _, id := range ids {
+		began, err := time.Parse(idTime, id[:min(len(id), len(idTime))])
+		if err != nil {
+			continue
+		}
+
+		isRecent := now.Sub(began) < afterGap && began.Before(now.Add(maxSkew))
+		if isRecent && !previous.IsZero() && began.Sub(previous) > max(keep, afterGap) {
+			return previous
+		}
+		previous = began
+	}
+	return now
+}
+
 // indexSet has the names of indexes by their group's folder.
 type indexSet map[string]map[string]bool
 
@@ -49,7 +71,7 @@ func (a *Archive) Prune(ctx context.Context, node model.NodeName, keep time.Dura
 		return 0, fault.Wrap(op, err)
 	}
 	now := a.now()
-	oldest := a.idOf(node, now.Add(-keep))
+	oldest := a.idOf(node, keptAsOf(ids, now, keep).Add(-keep))
 	p, dead := &pruning{Archive: a, kept: indexSet{}}, indexSet{}
 	deleted := 0
 	for i, id := range slices.Backward(ids) { // so that all backups that are kept can be read before any is deleted

@@ -110,3 +110,26 @@ func TestBackupFromAClockThatWasAheadNeitherDelaysNorHidesLaterOnes(t *testing.T
 		}
 	})
 }
+
+func TestBackupsFromBeforeAJumpOfTheClockStayForAWeek(t *testing.T) {
+	const day = 24 * time.Hour
+	target, _ := folder(t)
+	start := time.Now()
+	now := start
+	o, archive := newOrigin(t), openArchive(t, target, func() time.Time { return now })
+
+	for _, step := range []struct {
+		day  time.Duration
+		want int
+	}{{0, 1}, {20, 2}, {40, 2}, {100, 3}, {106, 4}, {108, 3}} {
+		now = start.Add(step.day * day)
+		_, err := archive.Create(t.Context(), o.source(), func(backup.Progress) {})
+		if err == nil {
+			_, err = archive.Prune(t.Context(), o.source().Node, 30*day)
+		}
+
+		if ids, _ := archive.List(t.Context(), ""); err != nil || len(ids) != step.want {
+			t.Errorf("on day %d there are %v, want %d: %v", step.day, ids, step.want, err)
+		}
+	}
+}

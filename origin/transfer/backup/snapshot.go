@@ -97,9 +97,12 @@ func (a *Archive) nodeFolder(node model.NodeName) string {
 	return a.seal.name([]byte("node"), []byte(node)) + "/"
 }
 
+// idTime is the format of the time with which an id begins.
+const idTime = "20060102T150405Z"
+
 // idOf makes the id of a backup.
 func (a *Archive) idOf(node model.NodeName, began time.Time) string {
-	return began.UTC().Format("20060102T150405Z") + "-" + a.nodeFolder(node)[:8]
+	return began.UTC().Format(idTime) + "-" + a.nodeFolder(node)[:8]
 }
 
 // List returns the ids of all backups, the oldest first. With a node, only its own.

@@ -4,7 +4,7 @@ import { answersOf, clientOf, purse } from '../../browser/customers.mjs';
 import { openWithWallet } from '../../browser/mockwallet.mjs';
 import { eventually, phone } from '../../browser/shop.mjs';
 import { WatchPage } from '../../browser/watchpage.mjs';
-import { execute, publish, server, site, siteURL } from './fixture.mjs';
+import { execute, publish, server, site, siteURL, studioURL } from './fixture.mjs';
 import { chain, fund, rpc } from './providers.mjs';
 
 const wallet = clientOf({ rpc });
@@ -23,17 +23,50 @@ export async function createPass(name, days) {
   return contract;
 }
 
-/** Publishes the film for the holders of a new pass, and gives her one. */
-export async function admitMember() {
+/** Publishes the film for the holders of a new pass. */
+async function publishForMembers(days) {
   await fund((await server.cli('passes payments')).chains[0].account);
-  const pass = await createPass('Film Club', 1000);
-  await server.run(`echo ${wallet.account.address} | streamgate passes give ${pass} -`);
+  const pass = await createPass('Film Club', days);
+  return { pass, video: await publish('/test/film.mp4', gateOf(pass)) };
+}
 
-  const holds = async () => (await server.attempt(`streamgate passes holders ${pass}`)).stdout;
-  const video = await publish('/test/film.mp4', gateOf(pass));
-  await eventually('she has her pass', async () =>
-    (await holds()).toLowerCase().includes(wallet.account.address.toLowerCase()),
-  );
+const awaitHerPass = (pass) =>
+  eventually('she has her pass', async () => {
+    const { stdout } = await server.attempt(`streamgate passes holders ${pass}`);
+    return stdout.toLowerCase().includes(wallet.account.address.toLowerCase());
+  });
+
+/** She is given a pass for the film. */
+export async function admitMember() {
+  const { pass, video } = await publishForMembers(1000);
+  await server.run(`echo ${wallet.account.address} | streamgate passes give ${pass} -`);
+  await awaitHerPass(pass);
+  return { pass, video };
+}
+
+/** She pays for the film each month. No browser takes part, because the site's clock may be shifted. */
+export async function sellMembership() {
+  const { pass, video } = await publishForMembers(30);
+  await server.run('echo rk_test_demo >stripe.key; streamgate cards connect --key-file stripe.key');
+  const { id: sale } = await server.cli(`passes sell ${pass} --card --price '9 EUR' --every month`);
+
+  const order = JSON.stringify({ sale, wallet: wallet.account.address });
+  const checkout = await eventually('a checkout begins', async () => {
+    const { code, stdout } = await execute(
+      'curl',
+      '--insecure',
+      '--fail',
+      '--json',
+      order,
+      `${studioURL}/v1/checkouts`,
+    );
+    return code === 0 && JSON.parse(stdout);
+  });
+  const page = new URL(checkout.url);
+  const form = { button: 'pay', session: page.pathname.split('/').at(-1), email: 'mia@yard.example' };
+  await fetch(`${page.origin}/press`, { method: 'POST', body: new URLSearchParams(form), redirect: 'manual' });
+
+  await awaitHerPass(pass);
   return { pass, video };
 }
 

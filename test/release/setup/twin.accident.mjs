@@ -85,7 +85,7 @@ step('the site makes a backup before it has the pass that it sells', async () =>
     STREAMGATE_BACKUP_URL: backups,
     STREAMGATE_BACKUP_CREDENTIALS_FILE: '/etc/streamgate/s3.ini',
   });
-  await emptySite(options);
+  await emptySite({ ...options, flags: `${options.flags} --advertise 192.0.2.1` }); // which the copy must give up
 
   ({ pass: club, video } = await admitMember());
   account = (await server.cli('passes payments')).chains[0].account;
@@ -172,6 +172,8 @@ step('fault 5: it has adopted the collection, whose member watches, is renewed a
   const { expires_at: paidUntil } = await eventually('she is a holder', () =>
     holderOf(twin, ida).catch(() => undefined),
   );
+  const isWarned = async () => /Film Club Plus.* opens no video/.test((await checksOf(twin)).cards.detail);
+  await eventually('the owner is warned that she pays in vain', isWarned);
   await setGate(twin);
 
   const passkeys = await ida.keys.credentials();

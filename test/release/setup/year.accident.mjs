@@ -6,7 +6,7 @@ import { readFile } from 'node:fs/promises';
 import { eventually } from '../../browser/shop.mjs';
 import { story } from '../../browser/story.mjs';
 import { installCommand, server, setupCommand, withPebble, world } from './fixture.mjs';
-import { admitMember, awaitCheck, memberWatches } from './member.mjs';
+import { sellMembership, awaitCheck, awaitSite, memberWatches } from './member.mjs';
 import { mailTo, startProviders } from './providers.mjs';
 
 const secrets = '/var/lib/streamgate/secrets';
@@ -24,10 +24,23 @@ const beginOf = async (file) => {
 };
 const daysFromNow = (time) => Math.round((time - Date.now()) / 86_400_000) + 0;
 
+/** Stripe has charged her all year, whether the site ran or not. */
+async function isRenewed() {
+  const { code, stdout } = await server.attempt(`streamgate passes holders ${pass} --json`);
+  return code === 0 && JSON.parse(stdout).holders.some((h) => Date.parse(h.expires_at) > Date.now());
+}
+
 async function assertSiteWorks() {
+  await eventually('her membership is renewed', isRenewed);
   await memberWatches(video);
   await awaitCheck(server, 'nodes', 'ok');
   await server.run('streamgate doctor');
+
+  const { card_orders } = await server.cli('cards orders');
+  assert.deepEqual(
+    card_orders.map((o) => o.state),
+    ['fulfilled'],
+  );
 }
 
 step('a year ago, the site gets a member, makes a backup and is turned off', async () => {
@@ -42,7 +55,7 @@ step('a year ago, the site gets a member, makes a backup and is turned off', asy
     systemctl daemon-reload`);
   await server.run(`${setupCommand} ${flags}`, { ...withPebble, ...variables, STREAMGATE_BACKUP_URL: '/mnt/backups' });
 
-  ({ pass, video } = await admitMember());
+  ({ pass, video } = await sellMembership());
   await server.run(
     `streamgate backup create; systemctl stop streamgate; cp -r /mnt/backups first-day; cp ${secrets}/backup.key .`,
   );
@@ -59,6 +72,9 @@ step('fault 4: today it starts with expired certificates, and she watches', asyn
 
   await start();
   await assertSiteWorks();
+
+  await server.cli('backup create');
+  assert.equal(daysFromNow(Date.parse((await server.cli('backup list'))[0].began)), -365);
 });
 
 for (const [when, correct] of Object.entries({
@@ -147,6 +163,22 @@ for (const [file, size, section] of [
     await assertSiteWorks();
   });
 }
+
+step('content that the runbook gives up fails a check, until a backup brings it back', async () => {
+  const { id } = await server.cli('backup create');
+  await stop();
+  await server.run(
+    `cd ${data}/blobs; for log in *.vlog; do truncate -s 20 $log; truncate -s 512M $log; done; truncate -s 20 000099.vlog`,
+  );
+  await server.run(`chown -R streamgate: ${data}; systemctl start streamgate`);
+  await awaitSite();
+
+  assert.equal((await server.attempt(`streamgate video export ${video} -o test.car --retry-for 1s`)).code, 1);
+  assert.match((await awaitCheck(server, 'videos', 'failing')).detail, /corrupt blocks of "film"/);
+
+  await followRunbook('Restore a backup', id);
+  await assertSiteWorks();
+});
 
 step('fault 13: with 207 MiB free, it makes a backup to another disk', async () => {
   await server.run(
