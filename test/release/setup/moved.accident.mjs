@@ -18,13 +18,15 @@ let records;
 let video;
 
 const lookUp = async (name, at) => output(await execute('dig', '+short', `@${at}`, name));
-const edgeInList = async () => (await server.cli('cluster members')).nodes.find((n) => n.name === 'edge-1');
 const awaitEdge = () =>
-  eventually(
-    'the origin lists the edge as ready',
-    async () => (await edgeInList().catch(() => undefined))?.status?.ready,
-  );
+  eventually('the origin lists the edge as ready', async () => (await edgeInList())?.status?.ready);
 const memberWatchesAtEdge = () => memberWatches(video, `https://edge-1.${zone}`);
+
+/** Returns nothing while the origin is starting. */
+async function edgeInList() {
+  const { code, stdout } = await server.attempt('streamgate cluster members --json');
+  return code === 0 ? JSON.parse(stdout).nodes.find((n) => n.name === 'edge-1') : undefined;
+}
 
 async function awaitAddressOfEdge() {
   await eventually('the origin names its address', async () => (await lookUp(`edge-1.${zone}`, ip.origin)) === ip.edge);
