@@ -102,7 +102,8 @@ func TestCertificateFromTheFutureBlamesTheClock(t *testing.T) {
 	if _, err := tlsutil.Load(files); err == nil || !strings.Contains(err.Error(), says) {
 		t.Errorf("a node starts with %v", err)
 	}
-	for _, f := range []cli.Finding{checkClock(conf.Config{Cluster: conf.Cluster{TLS: conf.TLS(files)}}), checkCertificate("node", files.Cert, files.Key, files.CA), checkCertificate("public", files.Cert, files.Key, "")} {
+	clock := checkClock(conf.Config{Cluster: conf.Cluster{TLS: conf.TLS(files)}})
+	for _, f := range []cli.Finding{clock, checkCertificate("node", files.Cert, files.Key, files.CA), checkCertificate("public", files.Cert, files.Key, "")} {
 		if f.OK || f.Fix != fixClock || !strings.Contains(f.Says, says) {
 			t.Errorf("%+v", f)
 		}
