@@ -65,6 +65,7 @@ func newAged(t *testing.T, url, credentials string) *aged {
 	o.put(o.db, "b", "k", "second")
 	now = now.Add(40 * day)
 	a.second = create(t, a.Archive, o)
+	now = now.Add(8 * day) // for a week, such a gap may be a wrong clock
 	return a
 }
 
