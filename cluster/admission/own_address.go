@@ -42,21 +42,26 @@ type Move struct {
 	IsLocal bool
 }
 
-// move takes the machine's addresses, that of its default route first.
+// move reports whether the advertised address is lost. Own has the machine's addresses, that of its default route first.
 func (s seenAddress) move(advertised netip.Addr, own []netip.Addr) (m Move, hasMoved bool) {
 	if !advertised.IsValid() || s.Agreed != advertised || slices.Contains(own, advertised) {
 		return m, false
 	}
 
+	isSeenElsewhere := s.Latest != advertised
+	if !s.WasLocal && !isSeenElsewhere { // the address of a NAT never was among the machine's
+		return m, false
+	}
+
+	// A lone origin has nobody to ask, and an older answer may name an address that the machine has lost too.
+	hasDefault := len(own) > 0 && isSameKind(own[0], advertised)
+	takesDefault := s.WasLocal && hasDefault && !slices.Contains(own, s.Latest)
+
 	m = Move{From: advertised}
 	switch {
-	case s.Latest != advertised && (!s.WasLocal || slices.Contains(own, s.Latest)):
-		m.To = s.Latest
-	case !s.WasLocal:
-		return Move{}, false
-	case len(own) > 0 && isSameKind(own[0], advertised): // a lone origin has nobody to ask
+	case takesDefault:
 		m.To = own[0]
-	case s.Latest != advertised:
+	case isSeenElsewhere:
 		m.To = s.Latest
 	}
 
