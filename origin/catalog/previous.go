@@ -50,17 +50,14 @@ func (c *Catalog) putPrevious(t *kv.Txn, old row, v model.Video) error {
 func (c *Catalog) previous(ctx context.Context, v model.Video) (files []*model.Manifest, terms []model.EarlierFile, err error) {
 	const op = "origin/catalog.previous"
 	for _, o := range v.Previous {
-		raw, err := c.manifests.Get(previousKey(v.ID, o.Root))
-		if err != nil && fault.KindOf(err) == fault.NotFound {
-			continue // just deleted
-		}
-		var r previousRow
-		if err == nil {
-			err = json.Unmarshal(raw, &r)
-		}
+		r, err := c.readPrevious(v.ID, o.Root)
 		if err != nil {
 			return nil, nil, fault.Wrap(op, err)
 		}
+		if r == nil {
+			continue
+		}
+
 		if len(r.Gate) == 0 { // the video had none yet, or an older release replaced the file
 			r.Gate = v.Gate
 		}
@@ -70,4 +67,43 @@ func (c *Catalog) previous(ctx context.Context, v model.Video) (files []*model.M
 		}
 	}
 	return files, terms, alive(ctx, op)
+}
+
+// EarlierFile is a file that a video had before a trim, a replacement or an undo.
+type EarlierFile struct {
+	Manifest   *model.Manifest
+	ReplacedAt time.Time // zero if the release that replaced it did not record the time
+}
+
+// EarlierFiles returns every earlier file of v that is still stored, newest first, whatever its gate.
+func (c *Catalog) EarlierFiles(ctx context.Context, v model.Video) ([]EarlierFile, error) {
+	const op = "origin/catalog.EarlierFiles"
+	var files []EarlierFile
+	for _, o := range slices.Backward(v.Previous) {
+		r, err := c.readPrevious(v.ID, o.Root)
+		if err != nil {
+			return nil, fault.Wrap(op, err)
+		}
+		if r != nil {
+			files = append(files, EarlierFile{Manifest: &r.Manifest, ReplacedAt: r.ReplacedAt})
+		}
+	}
+	return files, alive(ctx, op)
+}
+
+// readPrevious returns nil if the file has just been deleted.
+func (c *Catalog) readPrevious(id model.VideoID, root string) (*previousRow, error) {
+	raw, err := c.manifests.Get(previousKey(id, root))
+	if err != nil && fault.KindOf(err) == fault.NotFound {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+
+	var r previousRow
+	if err := json.Unmarshal(raw, &r); err != nil {
+		return nil, err
+	}
+	return &r, nil
 }
