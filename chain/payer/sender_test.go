@@ -21,25 +21,42 @@ func gwei(n int64) *big.Int { return big.NewInt(n * params.GWei) }
 func TestNoncesFeesAndReceiptsAreReadOnceForAllPayments(t *testing.T) {
 	const payments, blocks = 30, 10
 	w := newWorld(t, onlyBlocks)
-	counted := map[string]int{"eth_getTransactionCount": 0, "eth_maxPriorityFeePerGas": 0, "eth_getTransactionReceipt": 0, "eth_sendRawTransaction": 0}
-	for method := range counted {
-		counted[method] = w.proxy.Saw(method)
+	since := func(method string) func() int {
+		before := w.proxy.Saw(method)
+		return func() int { return w.proxy.Saw(method) - before }
 	}
+	balances, fees := since("eth_getBalance"), since("eth_maxPriorityFeePerGas")
+	counted := map[string]func() int{}
+	for _, method := range []string{"eth_getTransactionCount", "eth_getTransactionReceipt", "eth_sendRawTransaction"} {
+		counted[method] = since(method)
+	}
+
 	var logs []*memoryLog
 	for range payments {
 		logs = append(logs, w.mint())
 	}
+	if fees() > 1 || balances() > 1 {
+		t.Errorf("at one block, the fees were read %d times and the balance %d times", fees(), balances())
+	}
+
 	w.blocks(blocks)
 	for _, log := range logs {
 		w.await(log, model.PaymentMined)
 	}
+
+	// A timer has the funds read again, which takes the fees and then the balance. Nothing else may need the fees.
+	feesRead := fees()
+	_, err := w.Head(t.Context()) // returns after a read that is under way
+	must(t, err)
+	if feesRead > balances() {
+		t.Errorf("the fees were read %d times, and the funds only %d times", feesRead, balances())
+	}
 	for method, want := range map[string]int{
 		"eth_getTransactionCount":   2, // of the pool before the first is sent, and of the block that has them
-		"eth_maxPriorityFeePerGas":  1,
 		"eth_getTransactionReceipt": payments,
 		"eth_sendRawTransaction":    payments,
 	} {
-		if got := w.proxy.Saw(method) - counted[method]; got != want {
+		if got := counted[method](); got != want {
 			t.Errorf("%d calls of %s, want %d", got, method, want)
 		}
 	}

@@ -36,6 +36,8 @@ type chain struct {
 	reads   int
 	burnt   []string
 	profile *model.PassProfile // nil unless a test sets one
+	running bool
+	resumed []func() // report outcomes once it runs
 }
 
 // set changes the chain, as somebody other than the origin does.
@@ -69,10 +71,30 @@ func (c *chain) send(log model.PaymentLog, id string, change func(*model.PassSta
 	return c.Resume([][]byte{[]byte(raw)}, log)
 }
 
+// Resume tells the log nothing before the sender runs, like the real one.
 func (c *chain) Resume(signed [][]byte, log model.PaymentLog) error {
 	mine, _ := c.sent.Load(string(signed[0]))
-	time.AfterFunc(blockTime, func() { _ = log.Changed(mine.(func() model.Outcome)()) }) // the Ledger's store fails only in a crash
+	report := func() { _ = log.Changed(mine.(func() model.Outcome)()) } // the Ledger's store fails only in a crash
+
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.running {
+		time.AfterFunc(blockTime, report)
+	} else {
+		c.resumed = append(c.resumed, report)
+	}
 	return nil
+}
+
+// start stands for the beginning of the sender's Run.
+func (c *chain) start() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+
+	for _, report := range c.resumed {
+		time.AfterFunc(blockTime, report)
+	}
+	c.running, c.resumed = true, nil
 }
 
 func (c *chain) token(id string) model.PassState {

@@ -100,6 +100,7 @@ func simulate(t *testing.T, s setup, test func(*world)) {
 }
 
 func (w *world) openLedger(stored *rows) {
+	w.chain.set(func() { w.chain.running = false })
 	ledger, err := sponsor.NewLedger(sponsor.LedgerConfig{Store: stored, Chains: map[model.ChainID]sponsor.Sender{chainID: w.chain},
 		Daily: map[model.ChainID]*big.Int{chainID: big.NewInt(mintCost * cmp.Or(w.mintingsADay, 1e6))}, Log: zap.NewNop()})
 	w.must(err)
@@ -124,6 +125,7 @@ func (w *world) start() {
 		IsTestChain: func(model.ChainID) bool { return true }, Tell: w.record, Log: zap.NewNop(), WhyPaused: w.whyPaused})
 	w.must(err)
 
+	w.chain.start()
 	ctx, cancel := context.WithCancel(w.t.Context())
 	var running errgroup.Group
 	running.Go(func() error { return w.passes.Run(ctx) })
