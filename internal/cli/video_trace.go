@@ -25,11 +25,19 @@ type trace struct {
 	ID, State, Detail string
 	Percent, Viewers  int
 	BitsRead          int `json:"bits_read"`
-	Matches           []struct {
-		Wallet, Name, Email, Customer string
-		Order                         string `json:"order_id"`
-		Chance                        float64
-		BitsWrong                     int `json:"bits_wrong"`
+	Notes             []string
+	Matches           []traceMatch
+}
+
+// traceMatch is a wallet that a copy came from.
+type traceMatch struct {
+	Wallet, Name, Email, Doubt, Detail string
+	Order                              string `json:"order_id"`
+	Chance                             float64
+	BitsWrong                          int `json:"bits_wrong"`
+	History                            []struct {
+		Customer, Detail string
+		CanTakeBack      bool `json:"can_take_back"`
 	}
 }
 
@@ -41,6 +49,8 @@ must have been uploaded with --trace. The copy needs two to five minutes of the 
 
 A wallet is named only if the chance that an innocent viewer matches as well is below one in
 a million. Otherwise the command says why it names nobody, and still exits with 0.
+It adds a buyer's name only if nothing suggests that somebody else had the wallet, such as
+a replaced link or a recovery, and lists the passes that the wallet has or had.
 The origin deletes the copy afterwards. Ctrl-C cancels.`,
 		Example: "  streamgate video trace hd2k4... found.mp4",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -118,20 +128,38 @@ func printTrace(w io.Writer, t trace) {
 		fmt.Fprintf(w, "Nobody is named: %s.\n", kit.Printable(t.Detail))
 	}
 	for _, m := range t.Matches {
-		line := func(name, text string) {
-			if text != "" {
-				fmt.Fprintf(w, "%-7s %s\n", name, kit.Printable(text))
-			}
-		}
-		line("wallet", m.Wallet)
-		line("name", m.Name)
-		line("email", m.Email)
-		line("order", m.Order)
-		line("bits", fmt.Sprintf("%d read, %d wrong", t.BitsRead, m.BitsWrong))
-		line("chance", fmt.Sprintf("%.1e that an innocent viewer matches as well (%d compared)", m.Chance, t.Viewers))
-		if m.Customer != "" {
-			line("passes", "streamgate customer show "+m.Wallet+"; take one back with streamgate passes take-back")
-		}
-		fmt.Fprintln(w)
+		printTraceMatch(w, t, m)
 	}
+	for _, note := range t.Notes {
+		fmt.Fprintln(w, kit.Printable(note))
+	}
+}
+
+func printTraceMatch(w io.Writer, t trace, m traceMatch) {
+	line := func(name, text string) {
+		if text != "" {
+			fmt.Fprintf(w, "%-7s %s\n", name, kit.Printable(text))
+		}
+	}
+
+	line("wallet", m.Wallet)
+	line("name", m.Name)
+	line("email", m.Email)
+	line("order", m.Order)
+	if m.Doubt != "" {
+		line("owner", "not known: the wallet may not be a buyer's")
+	}
+	line("bits", fmt.Sprintf("%d read, %d wrong", t.BitsRead, m.BitsWrong))
+	line("chance", fmt.Sprintf("%.1e that an innocent viewer matches as well (%d compared)", m.Chance, t.Viewers))
+	line("note", m.Detail)
+
+	for _, pass := range m.History {
+		next := "streamgate customer show " + pass.Customer
+		if pass.CanTakeBack {
+			next += "; take it back with streamgate passes take-back"
+		}
+		line("pass", pass.Detail)
+		line("", next)
+	}
+	fmt.Fprintln(w)
 }

@@ -2,9 +2,7 @@ package api
 
 import (
 	"net/http"
-	"slices"
 
-	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/api/shop"
 	"github.com/streamgate/streamgate/origin/leaks"
@@ -20,10 +18,7 @@ type traceBody struct {
 
 type traceMatch struct {
 	leaks.Match
-	Name     string `json:"name,omitempty"`
-	Email    string `json:"email,omitempty"`
-	Order    string `json:"order_id,omitempty"`
-	Customer string `json:"customer,omitempty"`
+	customers.Identity
 }
 
 // startTrace answers POST /v1/videos/{video}/traces {size_bytes}.
@@ -101,27 +96,17 @@ func (s *Server) sendTrace(w http.ResponseWriter, r *http.Request, status int, t
 		}
 		return rest.Send(w, status, out)
 	}
-	all, err := s.Customers.All(r.Context(), shop.PagePatience)
+
+	all, err := s.Customers.Current(r.Context(), shop.PagePatience)
 	if err != nil {
 		return err
 	}
 	for _, m := range t.Matches {
-		names, err := s.Labels.Names(m.Wallet)
+		identity, err := s.Customers.Identify(all, m.Wallet)
 		if err != nil {
-			return fault.Wrap("origin/api.sendTrace", err)
+			return err
 		}
-		match := traceMatch{Match: m, Name: names[m.Wallet]}
-		if c, err := all.Find(m.Wallet.String()); err == nil { // fails for a wallet that is no customer
-			match.Customer, match.Email = c.ID, c.Email
-			if match.Name == "" {
-				match.Name = c.Name
-			}
-			isOrdered := func(h *customers.Holding) bool { return h.Order != "" && h.WasIn(m.Wallet) }
-			if at := slices.IndexFunc(c.Passes, isOrdered); at >= 0 {
-				match.Order = c.Passes[at].Order
-			}
-		}
-		out.Matches = append(out.Matches, match)
+		out.Matches = append(out.Matches, traceMatch{m, identity})
 	}
 	return rest.Send(w, status, out)
 }

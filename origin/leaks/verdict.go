@@ -40,6 +40,8 @@ type Verdict struct {
 	// Reason and Detail say why there are none.
 	Reason string `json:"reason,omitempty"`
 	Detail string `json:"detail,omitempty"`
+	// Notes are sentences about the copy, whether or not it names somebody.
+	Notes []string `json:"notes,omitempty"`
 
 	Viewers    int `json:"viewers"`     // wallets that it was compared with
 	BitsShown  int `json:"bits_shown"`  // key windows that were found in it

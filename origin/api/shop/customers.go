@@ -32,6 +32,7 @@ func presentCustomer(c *customers.Customer, mostPasses int) customerBody {
 	out := customerBody{Customer: *c, PassCount: len(c.Passes)}
 	out.Passes = c.Passes[:min(len(c.Passes), mostPasses)]
 	out.Wallets = c.Wallets[:min(len(c.Wallets), mostPasses)]
+	out.Displaced = c.Displaced[:min(len(c.Displaced), mostPasses)]
 	return out
 }
 

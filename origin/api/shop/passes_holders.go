@@ -66,7 +66,7 @@ func (s *Handlers) addNames(holders []passes.Holder) error {
 	for i, h := range holders {
 		wallets[i] = h.Wallet
 	}
-	names, err := s.Labels.Names(wallets...)
+	names, err := s.names(wallets...)
 	for i, w := range wallets {
 		holders[i].Name = names[w]
 	}

@@ -57,11 +57,19 @@ func (s *Handlers) walletNames(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	names, err := s.Labels.Names(wallets...)
+	names, err := s.names(wallets...)
 	if err != nil {
 		return err
 	}
 	return rest.Send(w, http.StatusOK, map[string]any{"names": names})
+}
+
+// names returns the names of wallets, without a buyer's name on a wallet that may be a thief's.
+func (s *Handlers) names(wallets ...model.Wallet) (map[model.Wallet]string, error) {
+	if s.Passes == nil {
+		return s.Labels.Names(wallets...)
+	}
+	return s.Passes.Buyers.Names(wallets...)
 }
 
 // getPassPicture answers GET /v1/passes/{contract}/picture.

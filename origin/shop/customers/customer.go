@@ -50,8 +50,11 @@ type Holding struct {
 	// Permanent is true if it is known not to expire.
 	Permanent bool `json:"-"`
 
-	order  *passes.Promise // nil unless it was ordered
-	former []model.Wallet
+	order *passes.Promise // nil unless it was ordered
+	stays []passes.Stay
+	// passedTo is the wallet that has the pass, if this holding has ended. wasPassedOn is set in that wallet's holding.
+	passedTo    model.Wallet
+	wasPassedOn bool
 }
 
 // Ref returns its token.
@@ -60,7 +63,9 @@ func (h *Holding) Ref() model.TokenRef {
 }
 
 // WasIn reports whether the pass is in a wallet, or was moved out of it.
-func (h *Holding) WasIn(w model.Wallet) bool { return h.Wallet == w || slices.Contains(h.former, w) }
+func (h *Holding) WasIn(w model.Wallet) bool {
+	return h.Wallet == w || slices.ContainsFunc(h.stays, func(s passes.Stay) bool { return s.Wallet == w })
+}
 
 func (h *Holding) isOver() bool { return h.State == Expired || h.State == passes.Ended }
 
@@ -77,8 +82,10 @@ type Customer struct {
 	Email string `json:"email,omitempty"`
 	// Wallets has those of their passes, and then those from which their passes were moved.
 	Wallets []model.Wallet `json:"wallets"`
-	State   string         `json:"state"`
-	Since   time.Time      `json:"since,omitzero"` // of their first order or gift
+	// Displaced are those of Wallets that may be somebody else's, because a new link or a recovery took a pass from them.
+	Displaced []model.Wallet `json:"displaced_wallets,omitempty"`
+	State     string         `json:"state"`
+	Since     time.Time      `json:"since,omitzero"` // of their first order or gift
 	// EndsAt is the next end of a valid pass. If all have expired, it is the last one.
 	EndsAt      time.Time  `json:"ends_at,omitzero"`
 	LastViewing *Viewing   `json:"last_viewing,omitempty"`
@@ -158,7 +165,19 @@ func (c *Customer) sumUp() {
 	slices.SortStableFunc(c.Passes, func(a, b *Holding) int { return slices.Index(states, a.State) - slices.Index(states, b.State) })
 	c.State = c.Passes[0].State
 	c.Wallets = walletsOf(c.Passes)
+	c.Displaced = displacedFrom(c.Passes)
 	c.EndsAt = endOf(c.Passes)
+}
+
+func displacedFrom(all []*Holding) (wallets []model.Wallet) {
+	for _, h := range all {
+		for _, stay := range h.stays {
+			if passes.IsDisplaced(stay.Wallet, h.stays) && !slices.Contains(wallets, stay.Wallet) {
+				wallets = append(wallets, stay.Wallet)
+			}
+		}
+	}
+	return wallets
 }
 
 func walletsOf(all []*Holding) []model.Wallet {
@@ -173,8 +192,8 @@ func walletsOf(all []*Holding) []model.Wallet {
 		add(h.Wallet)
 	}
 	for _, h := range all {
-		for _, w := range h.former {
-			add(w)
+		for _, stay := range h.stays {
+			add(stay.Wallet)
 		}
 	}
 	return wallets

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -18,7 +19,6 @@ import (
 	"github.com/streamgate/streamgate/origin/events/event"
 	"github.com/streamgate/streamgate/origin/events/viewing"
 	"github.com/streamgate/streamgate/origin/shop/customers"
-	"github.com/streamgate/streamgate/origin/shop/label"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
@@ -38,6 +38,7 @@ type token struct {
 type shop struct {
 	*customers.Directory
 	t        *testing.T
+	labels   map[model.Wallet]string
 	promises map[model.Address][]passes.Promise
 	chain    map[token]model.PassState
 	index    map[token]model.Wallet
@@ -82,6 +83,10 @@ func (s *shop) Index(_ context.Context, q model.IndexQuery) (page model.IndexPag
 
 func (s *shop) Track(context.Context, model.TokenRef) error { return nil }
 
+func (s *shop) Names(...model.Wallet) (map[model.Wallet]string, error) {
+	return maps.Clone(s.labels), nil
+}
+
 type untraced struct{}
 
 func (untraced) NoteViewers(model.VideoID, []model.Wallet) error { return nil }
@@ -97,7 +102,8 @@ func inShop(t *testing.T, test func(*shop)) {
 	must(t, err)
 	synctest.Test(t, func(t *testing.T) {
 		s := &shop{t: t, promises: map[model.Address][]passes.Promise{}, chain: map[token]model.PassState{}, index: map[token]model.Wallet{}}
-		s.Directory, err = customers.New(customers.Config{Collections: s, Index: s, Names: label.NewStore(db), Viewings: viewings,
+		s.labels = map[model.Wallet]string{}
+		s.Directory, err = customers.New(customers.Config{Collections: s, Index: s, Names: s, Viewings: viewings,
 			Gated: func(context.Context) ([]model.TokenRef, bool) {
 				return []model.TokenRef{{Contract: club}, {Contract: outside}}, !s.down
 			},

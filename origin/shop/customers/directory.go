@@ -9,7 +9,6 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/shop/label"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
@@ -45,13 +44,18 @@ type Viewings interface {
 	Of(wallets []model.Wallet) ([]model.LastPlay, error)
 }
 
+// Names knows what wallets are called; *label.Store implements it.
+type Names interface {
+	Names(wallets ...model.Wallet) (map[model.Wallet]string, error)
+}
+
 // Config configures a Directory. All fields but Collections and Now are required.
 type Config struct {
 	Collections Collections // nil if nobody pays for passes
 	Index       Index
 	// Gated lists the ERC-721 contracts that gates name, and reports whether the kind of all contracts is known.
 	Gated    func(context.Context) (_ []model.TokenRef, complete bool)
-	Names    *label.Store
+	Names    Names
 	Viewings Viewings
 	Title    func(model.VideoID) (string, error)
 	Now      func() time.Time // nil for time.Now
@@ -151,13 +155,22 @@ func (d *Directory) addNamesAndViewings(all []*Customer) error {
 	if err != nil {
 		return err
 	}
+	for _, c := range all {
+		for _, h := range c.Passes {
+			if h.order != nil {
+				passes.DropBorrowedNames(names, h.order.Name, h.stays)
+			}
+		}
+	}
+
 	latest, err := d.cfg.Viewings.Latest(wallets)
 	if err != nil {
 		return err
 	}
 	for _, c := range all {
 		for _, w := range slices.Backward(c.Wallets) { // the name of the first one counts
-			if name := names[w]; name != "" && (c.Name == "" || !c.sharesWallet) {
+			isTheirs := !slices.Contains(c.Displaced, w)
+			if name := names[w]; name != "" && isTheirs && (c.Name == "" || !c.sharesWallet) {
 				c.Name = name
 			}
 			if play, has := latest[w]; has && (c.LastViewing == nil || play.Time.After(c.LastViewing.Time)) {

@@ -114,6 +114,8 @@ func (t tokens) join(pass *Pass, promises []passes.Promise, now time.Time) (all 
 		if !seen.Owner.IsZero() && (h.State == passes.Ended || h.State == passes.NotArrived) {
 			next := heldBy(pass, r.Token, seen.PassState, now)
 			next.Permanent = seen.Expires.IsZero()
+			next.wasPassedOn = isElsewhere
+			h.passedTo = seen.Owner
 			all = append(all, next)
 		}
 	}
@@ -141,7 +143,7 @@ func (t tokens) join(pass *Pass, promises []passes.Promise, now time.Time) (all 
 
 func holdingOf(pass *Pass, r *passes.Promise) *Holding {
 	h := &Holding{Pass: pass, Token: r.Token, State: r.State, Reason: r.Reason, Detail: r.Detail, Source: r.Source, Order: r.Order,
-		Wallet: r.Wallet, Passkey: r.Passkey, Since: r.Since, EndsAt: r.PaidUntil, Permanent: r.Permanent, former: r.Former}
+		Wallet: r.Wallet, Passkey: r.Passkey, Since: r.Since, EndsAt: r.PaidUntil, Permanent: r.Permanent, stays: r.Stays}
 	if r.Ordered {
 		h.order = r
 	}

@@ -88,7 +88,7 @@ func (p *pass) wallets() []model.Wallet {
 	return append([]model.Wallet{p.Wallet, p.moving(), p.MovedTo}, p.Former...)
 }
 
-// unname undoes name for all wallets of an order, because they are one person's.
+// unname undoes name for all wallets of an order.
 func (s Buyers) unname(wallets []model.Wallet, o *order) error {
 	names, err := s.cfg.Labels.Names(wallets...)
 	erased := map[model.Wallet]string{}
@@ -98,4 +98,43 @@ func (s Buyers) unname(wallets []model.Wallet, o *order) error {
 		}
 	}
 	return cmp.Or(err, s.cfg.Labels.SetNames(erased))
+}
+
+// Names returns the names of those wallets that have one. It leaves out a name that is that of an order from whose
+// pass the wallet was displaced, because the wallet may be a thief's.
+func (s Buyers) Names(wallets ...model.Wallet) (map[model.Wallet]string, error) {
+	names, err := s.cfg.Labels.Names(wallets...)
+	if err != nil || len(names) == 0 {
+		return names, err
+	}
+
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, c := range s.collections {
+		for o := range inTurns(s.registry, c.orders) {
+			if o.Generation <= 1 && o.RecoveredAt.IsZero() {
+				continue
+			}
+			if p := c.passes[o.Number]; p != nil {
+				DropBorrowedNames(names, o.Name, staysOf(o, p))
+			}
+		}
+	}
+	return names, nil
+}
+
+// DropBorrowedNames deletes the name of an order's buyer from the wallets that were displaced from its pass, and have
+// not got it back.
+func DropBorrowedNames(names map[model.Wallet]string, buyer string, stays []Stay) {
+	for _, stay := range stays {
+		if names[stay.Wallet] == buyer && IsDisplaced(stay.Wallet, stays) {
+			delete(names, stay.Wallet)
+		}
+	}
+}
+
+// IsDisplaced reports whether a wallet has had a pass, and was displaced each time.
+func IsDisplaced(w model.Wallet, stays []Stay) bool {
+	had := slices.ContainsFunc(stays, func(s Stay) bool { return s.Wallet == w })
+	return had && !slices.ContainsFunc(stays, func(s Stay) bool { return s.Wallet == w && !s.Displaced })
 }

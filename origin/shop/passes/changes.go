@@ -35,6 +35,8 @@ type history struct {
 	Passkey   passkey.Key    `json:"passkey,omitzero"` // of its owner
 	// GivenUntil is the latest expiry that the team has asked for. A refund by card does not take that time.
 	GivenUntil time.Time `json:"given_until,omitzero"`
+	// ReclaimedAt is when its owner claimed it with a replacement link. It is zero if it came there in another way.
+	ReclaimedAt time.Time `json:"reclaimed_at,omitzero"`
 }
 
 // change is a renewal, or a burn that a second minting may follow. It is stored as a storedChange.

@@ -116,6 +116,10 @@ func (s Claims) startMove(c *collection, o order, to Recipient) (err error) {
 		if p, err = p.with(change{Kind: move, From: p.owner(), To: to.Wallet, Passkey: to.Passkey.Key, ByTeam: o.Replacing}); err != nil {
 			return err
 		}
+	} else if o.Replacing {
+		confirmed := *p
+		confirmed.ReclaimedAt = time.Now().UTC()
+		p = &confirmed
 	}
 	s.name(to.Wallet, &o)
 	o.noteCredential(p, to.Passkey)

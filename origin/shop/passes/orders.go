@@ -40,6 +40,7 @@ type order struct {
 	// sends the new link there, that mailbox gets neither the link nor the pass.
 	Withheld    bool      `json:"withheld,omitempty"`
 	RecoveredAt time.Time `json:"recovered_at,omitzero"` // when its pass last followed the mailbox
+	RelinkedAt  time.Time `json:"relinked_at,omitzero"`  // when its link took the place of another; zero from release 0.5
 	// Readdressed is set if its address comes from a request without its name. Emails then omit the name, because that
 	// caller may have chosen a mailbox of its own.
 	Readdressed bool `json:"readdressed,omitempty"`

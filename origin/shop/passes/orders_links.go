@@ -86,7 +86,7 @@ func (s Orders) Links(contract model.Address, by account.Maker, wanted ...NewOrd
 		if !known || wasRevoked {
 			o.Maker = by
 			o.Ended = false
-			o.Generation++
+			o.nextLink()
 			changed = true
 			opened++
 		}
@@ -107,6 +107,14 @@ func (s Orders) Links(contract model.Address, by account.Maker, wanted ...NewOrd
 		out[i] = c.view(c.orders[key])
 	}
 	return out, nil
+}
+
+// nextLink gives an order a new link, which ends the previous one.
+func (o *order) nextLink() {
+	o.Generation++
+	if o.Generation > 1 {
+		o.RelinkedAt = time.Now().UTC()
+	}
 }
 
 // setTerms applies a request to an order, and reports whether that changed it. A known order takes only two changes:
@@ -224,7 +232,7 @@ func (s Orders) Replace(contract model.Address, by account.Maker, id string) (Or
 	case state == OrderClaimed || state == OrderOpen:
 		o.Maker = by
 		o.Replacing = c.passes[o.Number] != nil
-		o.Generation++
+		o.nextLink()
 		o.Withheld = true
 		err = s.commit(c, &o)
 	default:

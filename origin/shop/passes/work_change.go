@@ -205,6 +205,9 @@ func (a *attempt) store() error {
 	if ch.Kind == move && ch.State == Done {
 		next.moveTo(ch.To)
 		next.Passkey = ch.Passkey
+		if ch.ByTeam {
+			next.ReclaimedAt = ch.AskedAt
+		}
 	}
 	return fault.As("origin/shop/passes", fault.Unavailable, a.commit(a.c, &next))
 }
@@ -215,4 +218,5 @@ func (h *history) moveTo(to model.Wallet) {
 		h.Former = append([]model.Wallet{h.MovedTo}, h.Former[:min(len(h.Former), maxChanges-1)]...)
 	}
 	h.MovedTo = to
+	h.ReclaimedAt = time.Time{}
 }

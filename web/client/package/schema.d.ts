@@ -5142,6 +5142,8 @@ export interface components {
             pass_count: number;
             /** @description Up to 100 videos, the most recent first. Only GetCustomer has them. */
             viewings?: components["schemas"]["CustomerViewing"][];
+            /** @description Those of `wallets` that may be somebody else's, because a replaced link or a recovery took a pass from them. */
+            displaced_wallets?: components["schemas"]["Address"][];
         };
         /** @description A pass that a customer has, had or is owed. */
         CustomerPass: {
@@ -6841,6 +6843,8 @@ export interface components {
             bits_read: number;
             /** @description How many are needed to name one of the viewers, if none is wrong. */
             bits_needed: number;
+            /** @description Sentences about the copy, whether or not it names somebody. */
+            notes?: string[];
         };
         /** @description A wallet that a copy came from. */
         TraceMatch: {
@@ -6849,12 +6853,59 @@ export interface components {
             chance: number;
             /** @description Bits that were read and differ from the wallet's. */
             bits_wrong: number;
+            /** @description Your team's label for the wallet, or the name of an order that it claimed. */
             name?: string;
             email?: string;
-            /** @description Of a pass that the wallet has or had. */
+            /** @description Of an order that the wallet claimed. */
             order_id?: string;
             /** @description Id of the customer who has the wallet. */
             customer?: string;
+            /**
+             * @description Why the wallet may not be a buyer's. With it, `name`, `email`, `order_id` and `customer` are missing.
+             * @enum {string}
+             */
+            doubt?: "link_replaced" | "recovered" | "several_buyers" | "moved_here";
+            /** @description Sentences about the wallet as a whole. */
+            detail?: string;
+            /** @description Up to 20 passes that the wallet has or had, the disputed ones first. */
+            history?: components["schemas"]["TracePass"][];
+        };
+        /** @description A pass that a traced wallet has or had. */
+        TracePass: {
+            chain: number;
+            contract: components["schemas"]["Address"];
+            /** @description Missing for a contract that was not made here. */
+            pass_name?: string;
+            token_id: string;
+            order_id?: string;
+            /**
+             * @description How the wallet got it.
+             * @enum {string}
+             */
+            how: "claimed" | "given" | "recovered" | "moved" | "transferred" | "on_chain";
+            /**
+             * Format: date-time
+             * @description When the wallet got it, if that is known.
+             */
+            since?: string;
+            /**
+             * Format: date-time
+             * @description When the order last got a new link, if that may have been after the wallet got the pass.
+             */
+            link_replaced_at?: string;
+            /**
+             * Format: date-time
+             * @description When the pass was last recovered by email, unless that is known to be before it came to the wallet.
+             */
+            recovered_at?: string;
+            /** @description The wallet that has it now. Missing if none does. */
+            holder?: components["schemas"]["Address"];
+            /** @description Id of the customer whose page has the pass. That need not be the owner of the traced wallet. */
+            customer: string;
+            /** @description Whether ending the pass would only affect this wallet, or one that it has moved the pass to. */
+            can_take_back: boolean;
+            /** @description All this as sentences, with dates in UTC. */
+            detail: string;
         };
         /** @description The file formats, the most common first, and the limits. */
         ListFormatsResponse: {

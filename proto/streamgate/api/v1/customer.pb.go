@@ -46,9 +46,11 @@ type Customer struct {
 	Passes    []*CustomerPass `protobuf:"bytes,9,rep,name=passes,proto3" json:"passes,omitempty"`
 	PassCount int32           `protobuf:"varint,10,opt,name=pass_count,json=passCount,proto3" json:"pass_count,omitempty"`
 	// Up to 100 videos, the most recent first. Only GetCustomer has them.
-	Viewings      []*CustomerViewing `protobuf:"bytes,11,rep,name=viewings,proto3" json:"viewings,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Viewings []*CustomerViewing `protobuf:"bytes,11,rep,name=viewings,proto3" json:"viewings,omitempty"`
+	// Those of `wallets` that may be somebody else's, because a replaced link or a recovery took a pass from them.
+	DisplacedWallets []string `protobuf:"bytes,12,rep,name=displaced_wallets,json=displacedWallets,proto3" json:"displaced_wallets,omitempty"`
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *Customer) Reset() {
@@ -154,6 +156,13 @@ func (x *Customer) GetPassCount() int32 {
 func (x *Customer) GetViewings() []*CustomerViewing {
 	if x != nil {
 		return x.Viewings
+	}
+	return nil
+}
+
+func (x *Customer) GetDisplacedWallets() []string {
+	if x != nil {
+		return x.DisplacedWallets
 	}
 	return nil
 }
@@ -775,7 +784,7 @@ var File_streamgate_api_v1_customer_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_customer_proto_rawDesc = "" +
 	"\n" +
-	" streamgate/api/v1/customer.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x19google/api/httpbody.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xb9\x04\n" +
+	" streamgate/api/v1/customer.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x19google/api/httpbody.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xf7\x04\n" +
 	"\bCustomer\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x17\n" +
 	"\x04name\x18\x02 \x01(\tH\x00R\x04name\x88\x01\x01\x12\x19\n" +
@@ -791,7 +800,9 @@ const file_streamgate_api_v1_customer_proto_rawDesc = "" +
 	"\n" +
 	"pass_count\x18\n" +
 	" \x01(\x05R\tpassCount\x12F\n" +
-	"\bviewings\x18\v \x03(\v2\".streamgate.api.v1.CustomerViewingB\x06\x8a\xe7\x18\x02h\x01R\bviewingsB\a\n" +
+	"\bviewings\x18\v \x03(\v2\".streamgate.api.v1.CustomerViewingB\x06\x8a\xe7\x18\x02h\x01R\bviewings\x12<\n" +
+	"\x11displaced_wallets\x18\f \x03(\tB\x0f\x8a\xe7\x18\v\n" +
+	"\aAddressh\x01R\x10displacedWalletsB\a\n" +
 	"\x05_nameB\b\n" +
 	"\x06_emailB\b\n" +
 	"\x06_sinceB\n" +

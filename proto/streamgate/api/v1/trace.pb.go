@@ -12,6 +12,7 @@ import (
 	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 	emptypb "google.golang.org/protobuf/types/known/emptypb"
+	timestamppb "google.golang.org/protobuf/types/known/timestamppb"
 	reflect "reflect"
 	sync "sync"
 	unsafe "unsafe"
@@ -47,7 +48,9 @@ type Trace struct {
 	// Those whose bit could be read.
 	BitsRead int32 `protobuf:"varint,12,opt,name=bits_read,json=bitsRead,proto3" json:"bits_read,omitempty"`
 	// How many are needed to name one of the viewers, if none is wrong.
-	BitsNeeded    int32 `protobuf:"varint,13,opt,name=bits_needed,json=bitsNeeded,proto3" json:"bits_needed,omitempty"`
+	BitsNeeded int32 `protobuf:"varint,13,opt,name=bits_needed,json=bitsNeeded,proto3" json:"bits_needed,omitempty"`
+	// Sentences about the copy, whether or not it names somebody.
+	Notes         []string `protobuf:"bytes,14,rep,name=notes,proto3" json:"notes,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -173,6 +176,13 @@ func (x *Trace) GetBitsNeeded() int32 {
 	return 0
 }
 
+func (x *Trace) GetNotes() []string {
+	if x != nil {
+		return x.Notes
+	}
+	return nil
+}
+
 // A wallet that a copy came from.
 type TraceMatch struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
@@ -180,13 +190,20 @@ type TraceMatch struct {
 	// An upper bound on the chance that any innocent viewer matches as well. It is always below one in a million.
 	Chance float64 `protobuf:"fixed64,2,opt,name=chance,proto3" json:"chance,omitempty"`
 	// Bits that were read and differ from the wallet's.
-	BitsWrong int32   `protobuf:"varint,3,opt,name=bits_wrong,json=bitsWrong,proto3" json:"bits_wrong,omitempty"`
-	Name      *string `protobuf:"bytes,4,opt,name=name,proto3,oneof" json:"name,omitempty"`
-	Email     *string `protobuf:"bytes,5,opt,name=email,proto3,oneof" json:"email,omitempty"`
-	// Of a pass that the wallet has or had.
+	BitsWrong int32 `protobuf:"varint,3,opt,name=bits_wrong,json=bitsWrong,proto3" json:"bits_wrong,omitempty"`
+	// Your team's label for the wallet, or the name of an order that it claimed.
+	Name  *string `protobuf:"bytes,4,opt,name=name,proto3,oneof" json:"name,omitempty"`
+	Email *string `protobuf:"bytes,5,opt,name=email,proto3,oneof" json:"email,omitempty"`
+	// Of an order that the wallet claimed.
 	OrderId *string `protobuf:"bytes,6,opt,name=order_id,json=orderId,proto3,oneof" json:"order_id,omitempty"`
 	// Id of the customer who has the wallet.
-	Customer      *string `protobuf:"bytes,7,opt,name=customer,proto3,oneof" json:"customer,omitempty"`
+	Customer *string `protobuf:"bytes,7,opt,name=customer,proto3,oneof" json:"customer,omitempty"`
+	// Why the wallet may not be a buyer's. With it, `name`, `email`, `order_id` and `customer` are missing.
+	Doubt *string `protobuf:"bytes,8,opt,name=doubt,proto3,oneof" json:"doubt,omitempty"`
+	// Sentences about the wallet as a whole.
+	Detail *string `protobuf:"bytes,9,opt,name=detail,proto3,oneof" json:"detail,omitempty"`
+	// Up to 20 passes that the wallet has or had, the disputed ones first.
+	History       []*TracePass `protobuf:"bytes,10,rep,name=history,proto3" json:"history,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -270,6 +287,177 @@ func (x *TraceMatch) GetCustomer() string {
 	return ""
 }
 
+func (x *TraceMatch) GetDoubt() string {
+	if x != nil && x.Doubt != nil {
+		return *x.Doubt
+	}
+	return ""
+}
+
+func (x *TraceMatch) GetDetail() string {
+	if x != nil && x.Detail != nil {
+		return *x.Detail
+	}
+	return ""
+}
+
+func (x *TraceMatch) GetHistory() []*TracePass {
+	if x != nil {
+		return x.History
+	}
+	return nil
+}
+
+// A pass that a traced wallet has or had.
+type TracePass struct {
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	Chain    uint64                 `protobuf:"varint,1,opt,name=chain,proto3" json:"chain,omitempty"`
+	Contract string                 `protobuf:"bytes,2,opt,name=contract,proto3" json:"contract,omitempty"`
+	// Missing for a contract that was not made here.
+	PassName *string `protobuf:"bytes,3,opt,name=pass_name,json=passName,proto3,oneof" json:"pass_name,omitempty"`
+	TokenId  string  `protobuf:"bytes,4,opt,name=token_id,json=tokenId,proto3" json:"token_id,omitempty"`
+	OrderId  *string `protobuf:"bytes,5,opt,name=order_id,json=orderId,proto3,oneof" json:"order_id,omitempty"`
+	// How the wallet got it.
+	How string `protobuf:"bytes,6,opt,name=how,proto3" json:"how,omitempty"`
+	// When the wallet got it, if that is known.
+	Since *timestamppb.Timestamp `protobuf:"bytes,7,opt,name=since,proto3,oneof" json:"since,omitempty"`
+	// When the order last got a new link, if that may have been after the wallet got the pass.
+	LinkReplacedAt *timestamppb.Timestamp `protobuf:"bytes,8,opt,name=link_replaced_at,json=linkReplacedAt,proto3,oneof" json:"link_replaced_at,omitempty"`
+	// When the pass was last recovered by email, unless that is known to be before it came to the wallet.
+	RecoveredAt *timestamppb.Timestamp `protobuf:"bytes,9,opt,name=recovered_at,json=recoveredAt,proto3,oneof" json:"recovered_at,omitempty"`
+	// The wallet that has it now. Missing if none does.
+	Holder *string `protobuf:"bytes,10,opt,name=holder,proto3,oneof" json:"holder,omitempty"`
+	// Id of the customer whose page has the pass. That need not be the owner of the traced wallet.
+	Customer string `protobuf:"bytes,11,opt,name=customer,proto3" json:"customer,omitempty"`
+	// Whether ending the pass would only affect this wallet, or one that it has moved the pass to.
+	CanTakeBack bool `protobuf:"varint,12,opt,name=can_take_back,json=canTakeBack,proto3" json:"can_take_back,omitempty"`
+	// All this as sentences, with dates in UTC.
+	Detail        string `protobuf:"bytes,13,opt,name=detail,proto3" json:"detail,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *TracePass) Reset() {
+	*x = TracePass{}
+	mi := &file_streamgate_api_v1_trace_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *TracePass) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*TracePass) ProtoMessage() {}
+
+func (x *TracePass) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_trace_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use TracePass.ProtoReflect.Descriptor instead.
+func (*TracePass) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_trace_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *TracePass) GetChain() uint64 {
+	if x != nil {
+		return x.Chain
+	}
+	return 0
+}
+
+func (x *TracePass) GetContract() string {
+	if x != nil {
+		return x.Contract
+	}
+	return ""
+}
+
+func (x *TracePass) GetPassName() string {
+	if x != nil && x.PassName != nil {
+		return *x.PassName
+	}
+	return ""
+}
+
+func (x *TracePass) GetTokenId() string {
+	if x != nil {
+		return x.TokenId
+	}
+	return ""
+}
+
+func (x *TracePass) GetOrderId() string {
+	if x != nil && x.OrderId != nil {
+		return *x.OrderId
+	}
+	return ""
+}
+
+func (x *TracePass) GetHow() string {
+	if x != nil {
+		return x.How
+	}
+	return ""
+}
+
+func (x *TracePass) GetSince() *timestamppb.Timestamp {
+	if x != nil {
+		return x.Since
+	}
+	return nil
+}
+
+func (x *TracePass) GetLinkReplacedAt() *timestamppb.Timestamp {
+	if x != nil {
+		return x.LinkReplacedAt
+	}
+	return nil
+}
+
+func (x *TracePass) GetRecoveredAt() *timestamppb.Timestamp {
+	if x != nil {
+		return x.RecoveredAt
+	}
+	return nil
+}
+
+func (x *TracePass) GetHolder() string {
+	if x != nil && x.Holder != nil {
+		return *x.Holder
+	}
+	return ""
+}
+
+func (x *TracePass) GetCustomer() string {
+	if x != nil {
+		return x.Customer
+	}
+	return ""
+}
+
+func (x *TracePass) GetCanTakeBack() bool {
+	if x != nil {
+		return x.CanTakeBack
+	}
+	return false
+}
+
+func (x *TracePass) GetDetail() string {
+	if x != nil {
+		return x.Detail
+	}
+	return ""
+}
+
 type CreateTraceRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Video string                 `protobuf:"bytes,1,opt,name=video,proto3" json:"video,omitempty"`
@@ -281,7 +469,7 @@ type CreateTraceRequest struct {
 
 func (x *CreateTraceRequest) Reset() {
 	*x = CreateTraceRequest{}
-	mi := &file_streamgate_api_v1_trace_proto_msgTypes[2]
+	mi := &file_streamgate_api_v1_trace_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -293,7 +481,7 @@ func (x *CreateTraceRequest) String() string {
 func (*CreateTraceRequest) ProtoMessage() {}
 
 func (x *CreateTraceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_trace_proto_msgTypes[2]
+	mi := &file_streamgate_api_v1_trace_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -306,7 +494,7 @@ func (x *CreateTraceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateTraceRequest.ProtoReflect.Descriptor instead.
 func (*CreateTraceRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_trace_proto_rawDescGZIP(), []int{2}
+	return file_streamgate_api_v1_trace_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *CreateTraceRequest) GetVideo() string {
@@ -336,7 +524,7 @@ type SendTraceCopyRequest struct {
 
 func (x *SendTraceCopyRequest) Reset() {
 	*x = SendTraceCopyRequest{}
-	mi := &file_streamgate_api_v1_trace_proto_msgTypes[3]
+	mi := &file_streamgate_api_v1_trace_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -348,7 +536,7 @@ func (x *SendTraceCopyRequest) String() string {
 func (*SendTraceCopyRequest) ProtoMessage() {}
 
 func (x *SendTraceCopyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_trace_proto_msgTypes[3]
+	mi := &file_streamgate_api_v1_trace_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -361,7 +549,7 @@ func (x *SendTraceCopyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendTraceCopyRequest.ProtoReflect.Descriptor instead.
 func (*SendTraceCopyRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_trace_proto_rawDescGZIP(), []int{3}
+	return file_streamgate_api_v1_trace_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *SendTraceCopyRequest) GetVideo() string {
@@ -402,7 +590,7 @@ type GetTraceRequest struct {
 
 func (x *GetTraceRequest) Reset() {
 	*x = GetTraceRequest{}
-	mi := &file_streamgate_api_v1_trace_proto_msgTypes[4]
+	mi := &file_streamgate_api_v1_trace_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -414,7 +602,7 @@ func (x *GetTraceRequest) String() string {
 func (*GetTraceRequest) ProtoMessage() {}
 
 func (x *GetTraceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_trace_proto_msgTypes[4]
+	mi := &file_streamgate_api_v1_trace_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -427,7 +615,7 @@ func (x *GetTraceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetTraceRequest.ProtoReflect.Descriptor instead.
 func (*GetTraceRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_trace_proto_rawDescGZIP(), []int{4}
+	return file_streamgate_api_v1_trace_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *GetTraceRequest) GetVideo() string {
@@ -454,7 +642,7 @@ type DeleteTraceRequest struct {
 
 func (x *DeleteTraceRequest) Reset() {
 	*x = DeleteTraceRequest{}
-	mi := &file_streamgate_api_v1_trace_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_trace_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -466,7 +654,7 @@ func (x *DeleteTraceRequest) String() string {
 func (*DeleteTraceRequest) ProtoMessage() {}
 
 func (x *DeleteTraceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_trace_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_trace_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -479,7 +667,7 @@ func (x *DeleteTraceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteTraceRequest.ProtoReflect.Descriptor instead.
 func (*DeleteTraceRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_trace_proto_rawDescGZIP(), []int{5}
+	return file_streamgate_api_v1_trace_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *DeleteTraceRequest) GetVideo() string {
@@ -500,7 +688,7 @@ var File_streamgate_api_v1_trace_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_trace_proto_rawDesc = "" +
 	"\n" +
-	"\x1dstreamgate/api/v1/trace.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x19google/api/httpbody.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a\x1fstreamgate/api/v1/options.proto\"\x9c\x04\n" +
+	"\x1dstreamgate/api/v1/trace.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x19google/api/httpbody.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xba\x04\n" +
 	"\x05Trace\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12#\n" +
 	"\x05video\x18\x02 \x01(\tB\r\x8a\xe7\x18\t\n" +
@@ -519,9 +707,10 @@ const file_streamgate_api_v1_trace_proto_rawDesc = "" +
 	"bits_shown\x18\v \x01(\x05R\tbitsShown\x12\x1b\n" +
 	"\tbits_read\x18\f \x01(\x05R\bbitsRead\x12\x1f\n" +
 	"\vbits_needed\x18\r \x01(\x05R\n" +
-	"bitsNeededB\t\n" +
+	"bitsNeeded\x12\x1c\n" +
+	"\x05notes\x18\x0e \x03(\tB\x06\x8a\xe7\x18\x02h\x01R\x05notesB\t\n" +
 	"\a_reasonB\t\n" +
-	"\a_detail\"\x8c\x02\n" +
+	"\a_detail\"\xd2\x03\n" +
 	"\n" +
 	"TraceMatch\x12%\n" +
 	"\x06wallet\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
@@ -532,11 +721,41 @@ const file_streamgate_api_v1_trace_proto_rawDesc = "" +
 	"\x04name\x18\x04 \x01(\tH\x00R\x04name\x88\x01\x01\x12\x19\n" +
 	"\x05email\x18\x05 \x01(\tH\x01R\x05email\x88\x01\x01\x12\x1e\n" +
 	"\border_id\x18\x06 \x01(\tH\x02R\aorderId\x88\x01\x01\x12\x1f\n" +
-	"\bcustomer\x18\a \x01(\tH\x03R\bcustomer\x88\x01\x01B\a\n" +
+	"\bcustomer\x18\a \x01(\tH\x03R\bcustomer\x88\x01\x01\x12R\n" +
+	"\x05doubt\x18\b \x01(\tB7\x8a\xe7\x183\x121link_replaced recovered several_buyers moved_hereH\x04R\x05doubt\x88\x01\x01\x12\x1b\n" +
+	"\x06detail\x18\t \x01(\tH\x05R\x06detail\x88\x01\x01\x12>\n" +
+	"\ahistory\x18\n" +
+	" \x03(\v2\x1c.streamgate.api.v1.TracePassB\x06\x8a\xe7\x18\x02h\x01R\ahistoryB\a\n" +
 	"\x05_nameB\b\n" +
 	"\x06_emailB\v\n" +
 	"\t_order_idB\v\n" +
-	"\t_customer\"^\n" +
+	"\t_customerB\b\n" +
+	"\x06_doubtB\t\n" +
+	"\a_detail\"\x95\x05\n" +
+	"\tTracePass\x12\x14\n" +
+	"\x05chain\x18\x01 \x01(\x04R\x05chain\x12)\n" +
+	"\bcontract\x18\x02 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aAddressR\bcontract\x12 \n" +
+	"\tpass_name\x18\x03 \x01(\tH\x00R\bpassName\x88\x01\x01\x12\x19\n" +
+	"\btoken_id\x18\x04 \x01(\tR\atokenId\x12\x1e\n" +
+	"\border_id\x18\x05 \x01(\tH\x01R\aorderId\x88\x01\x01\x12J\n" +
+	"\x03how\x18\x06 \x01(\tB8\x8a\xe7\x184\x122claimed given recovered moved transferred on_chainR\x03how\x125\n" +
+	"\x05since\x18\a \x01(\v2\x1a.google.protobuf.TimestampH\x02R\x05since\x88\x01\x01\x12I\n" +
+	"\x10link_replaced_at\x18\b \x01(\v2\x1a.google.protobuf.TimestampH\x03R\x0elinkReplacedAt\x88\x01\x01\x12B\n" +
+	"\frecovered_at\x18\t \x01(\v2\x1a.google.protobuf.TimestampH\x04R\vrecoveredAt\x88\x01\x01\x12*\n" +
+	"\x06holder\x18\n" +
+	" \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aAddressH\x05R\x06holder\x88\x01\x01\x12\x1a\n" +
+	"\bcustomer\x18\v \x01(\tR\bcustomer\x12\"\n" +
+	"\rcan_take_back\x18\f \x01(\bR\vcanTakeBack\x12\x16\n" +
+	"\x06detail\x18\r \x01(\tR\x06detailB\f\n" +
+	"\n" +
+	"_pass_nameB\v\n" +
+	"\t_order_idB\b\n" +
+	"\x06_sinceB\x13\n" +
+	"\x11_link_replaced_atB\x0f\n" +
+	"\r_recovered_atB\t\n" +
+	"\a_holder\"^\n" +
 	"\x12CreateTraceRequest\x12#\n" +
 	"\x05video\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aVideoIDR\x05video\x12#\n" +
@@ -575,33 +794,39 @@ func file_streamgate_api_v1_trace_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_trace_proto_rawDescData
 }
 
-var file_streamgate_api_v1_trace_proto_msgTypes = make([]protoimpl.MessageInfo, 6)
+var file_streamgate_api_v1_trace_proto_msgTypes = make([]protoimpl.MessageInfo, 7)
 var file_streamgate_api_v1_trace_proto_goTypes = []any{
-	(*Trace)(nil),                // 0: streamgate.api.v1.Trace
-	(*TraceMatch)(nil),           // 1: streamgate.api.v1.TraceMatch
-	(*CreateTraceRequest)(nil),   // 2: streamgate.api.v1.CreateTraceRequest
-	(*SendTraceCopyRequest)(nil), // 3: streamgate.api.v1.SendTraceCopyRequest
-	(*GetTraceRequest)(nil),      // 4: streamgate.api.v1.GetTraceRequest
-	(*DeleteTraceRequest)(nil),   // 5: streamgate.api.v1.DeleteTraceRequest
-	(*httpbody.HttpBody)(nil),    // 6: google.api.HttpBody
-	(*emptypb.Empty)(nil),        // 7: google.protobuf.Empty
+	(*Trace)(nil),                 // 0: streamgate.api.v1.Trace
+	(*TraceMatch)(nil),            // 1: streamgate.api.v1.TraceMatch
+	(*TracePass)(nil),             // 2: streamgate.api.v1.TracePass
+	(*CreateTraceRequest)(nil),    // 3: streamgate.api.v1.CreateTraceRequest
+	(*SendTraceCopyRequest)(nil),  // 4: streamgate.api.v1.SendTraceCopyRequest
+	(*GetTraceRequest)(nil),       // 5: streamgate.api.v1.GetTraceRequest
+	(*DeleteTraceRequest)(nil),    // 6: streamgate.api.v1.DeleteTraceRequest
+	(*timestamppb.Timestamp)(nil), // 7: google.protobuf.Timestamp
+	(*httpbody.HttpBody)(nil),     // 8: google.api.HttpBody
+	(*emptypb.Empty)(nil),         // 9: google.protobuf.Empty
 }
 var file_streamgate_api_v1_trace_proto_depIdxs = []int32{
-	1, // 0: streamgate.api.v1.Trace.matches:type_name -> streamgate.api.v1.TraceMatch
-	6, // 1: streamgate.api.v1.SendTraceCopyRequest.piece:type_name -> google.api.HttpBody
-	2, // 2: streamgate.api.v1.TraceService.CreateTrace:input_type -> streamgate.api.v1.CreateTraceRequest
-	3, // 3: streamgate.api.v1.TraceService.SendTraceCopy:input_type -> streamgate.api.v1.SendTraceCopyRequest
-	4, // 4: streamgate.api.v1.TraceService.GetTrace:input_type -> streamgate.api.v1.GetTraceRequest
-	5, // 5: streamgate.api.v1.TraceService.DeleteTrace:input_type -> streamgate.api.v1.DeleteTraceRequest
-	0, // 6: streamgate.api.v1.TraceService.CreateTrace:output_type -> streamgate.api.v1.Trace
-	0, // 7: streamgate.api.v1.TraceService.SendTraceCopy:output_type -> streamgate.api.v1.Trace
-	0, // 8: streamgate.api.v1.TraceService.GetTrace:output_type -> streamgate.api.v1.Trace
-	7, // 9: streamgate.api.v1.TraceService.DeleteTrace:output_type -> google.protobuf.Empty
-	6, // [6:10] is the sub-list for method output_type
-	2, // [2:6] is the sub-list for method input_type
-	2, // [2:2] is the sub-list for extension type_name
-	2, // [2:2] is the sub-list for extension extendee
-	0, // [0:2] is the sub-list for field type_name
+	1,  // 0: streamgate.api.v1.Trace.matches:type_name -> streamgate.api.v1.TraceMatch
+	2,  // 1: streamgate.api.v1.TraceMatch.history:type_name -> streamgate.api.v1.TracePass
+	7,  // 2: streamgate.api.v1.TracePass.since:type_name -> google.protobuf.Timestamp
+	7,  // 3: streamgate.api.v1.TracePass.link_replaced_at:type_name -> google.protobuf.Timestamp
+	7,  // 4: streamgate.api.v1.TracePass.recovered_at:type_name -> google.protobuf.Timestamp
+	8,  // 5: streamgate.api.v1.SendTraceCopyRequest.piece:type_name -> google.api.HttpBody
+	3,  // 6: streamgate.api.v1.TraceService.CreateTrace:input_type -> streamgate.api.v1.CreateTraceRequest
+	4,  // 7: streamgate.api.v1.TraceService.SendTraceCopy:input_type -> streamgate.api.v1.SendTraceCopyRequest
+	5,  // 8: streamgate.api.v1.TraceService.GetTrace:input_type -> streamgate.api.v1.GetTraceRequest
+	6,  // 9: streamgate.api.v1.TraceService.DeleteTrace:input_type -> streamgate.api.v1.DeleteTraceRequest
+	0,  // 10: streamgate.api.v1.TraceService.CreateTrace:output_type -> streamgate.api.v1.Trace
+	0,  // 11: streamgate.api.v1.TraceService.SendTraceCopy:output_type -> streamgate.api.v1.Trace
+	0,  // 12: streamgate.api.v1.TraceService.GetTrace:output_type -> streamgate.api.v1.Trace
+	9,  // 13: streamgate.api.v1.TraceService.DeleteTrace:output_type -> google.protobuf.Empty
+	10, // [10:14] is the sub-list for method output_type
+	6,  // [6:10] is the sub-list for method input_type
+	6,  // [6:6] is the sub-list for extension type_name
+	6,  // [6:6] is the sub-list for extension extendee
+	0,  // [0:6] is the sub-list for field type_name
 }
 
 func init() { file_streamgate_api_v1_trace_proto_init() }
@@ -612,13 +837,14 @@ func file_streamgate_api_v1_trace_proto_init() {
 	file_streamgate_api_v1_options_proto_init()
 	file_streamgate_api_v1_trace_proto_msgTypes[0].OneofWrappers = []any{}
 	file_streamgate_api_v1_trace_proto_msgTypes[1].OneofWrappers = []any{}
+	file_streamgate_api_v1_trace_proto_msgTypes[2].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_trace_proto_rawDesc), len(file_streamgate_api_v1_trace_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   6,
+			NumMessages:   7,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -59,22 +59,16 @@ export function CustomerPage({ id }: { id: string }): JSX.Element {
   );
 }
 
-/** A customer's passes with their actions at hand, for another page. */
-export function PassesOf({ customer }: { customer: string }): JSX.Element {
+/** One pass of a customer with its actions at hand, for another page. */
+export function PassOf({ customer, contract, token }: Record<'customer' | 'contract' | 'token', string>): JSX.Element {
   const { data: c, error, reload } = useFollow(`/v1/customers/${encodeURIComponent(customer)}`, underWay);
   const passName = usePassNames(c?.passes ?? []);
-  if (!c) return <Fault error={error} />;
+  const holding = c?.passes.find((h) => same(h.contract, contract) && h.token_id === token);
+  if (!holding) return <Fault error={error} />;
   return (
-    <>
-      <ul class="sheet up1" aria-label={t('Passes')}>
-        {c.passes.map((h) => (
-          <PassLine key={`${h.contract} ${h.token_id}`} holding={h} name={passName(h)} changed={reload} startsOpen />
-        ))}
-      </ul>
-      <p class="up1">
-        <a href={to('customer', customer)}>{t('See the customer')}</a>
-      </p>
-    </>
+    <ul class="sheet up1" aria-label={t('Passes')}>
+      <PassLine holding={holding} name={passName(holding)} changed={reload} startsOpen />
+    </ul>
   );
 }
 
@@ -200,6 +194,13 @@ function Data({ customer: c, erased }: { customer: Customer; erased: () => void 
       {c.wallets.map((wallet) => (
         <div key={wallet} class="up1">
           <Copy text={wallet} of={t('Address')} />
+          {c.displaced_wallets?.includes(wallet) && (
+            <p class="note">
+              {t(
+                'This address, and what it has watched, may be somebody else’s: its link was replaced, or its pass recovered.',
+              )}
+            </p>
+          )}
         </div>
       ))}
       {may && (

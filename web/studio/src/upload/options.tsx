@@ -49,7 +49,7 @@ export function UploadOptions({ value, set }: { value: Options; set: (options: O
           title={t('Mark each viewer’s copy')}
         >
           {t(
-            'You can then find out whom a leaked copy came from. The video takes twice the time to prepare, and twice the space.',
+            'You can then find out whom a leaked copy came from. The mark can show as faint blotches on flat slides, above all dark ones. The video takes twice the time to prepare, and twice the space.',
           )}
         </Choice>
       )}

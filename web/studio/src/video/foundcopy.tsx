@@ -3,10 +3,11 @@ import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { short } from '../../../player/src/text/short';
 import { call, Problem } from '../api';
-import { PassesOf } from '../customers/page';
+import { PassOf } from '../customers/page';
 import { sentence } from '../errors';
 import { t } from '../lang';
 import type { Schemas } from '../passes/pass';
+import { to } from '../route';
 import { Copy, Fault, Ring } from '../ui/bits';
 import { Choose } from '../ui/files';
 import { useAct, useLoad } from '../use';
@@ -109,12 +110,14 @@ function status(trace: Trace | undefined): string {
 }
 
 function Result({ trace }: { trace: Trace }): JSX.Element {
+  const notes = trace.notes?.map((note) => <p key={note}>{note}</p>);
   if (trace.matches.length === 0) {
     return (
       <div class="notice up1" role="alert">
         <div>
           <b>{trace.state === 'failed' ? t('The copy could not be read') : t('The copy names nobody')}</b>
           <p>{sentence(trace.detail ?? '')}</p>
+          {notes}
         </div>
       </div>
     );
@@ -122,24 +125,40 @@ function Result({ trace }: { trace: Trace }): JSX.Element {
   return (
     <>
       {trace.matches.map((m) => (
-        <div key={m.wallet} class="panel up1">
-          <div role="alert">
-            <h3 dir="auto">{t('The copy came from {who}', { who: m.name || m.email || short(m.wallet) })}</h3>
-          </div>
-          <p>{[m.name && m.email, m.order_id && t('Order {id}', { id: m.order_id })].filter(Boolean).join(' · ')}</p>
-          <Copy text={m.wallet} of={t('Address')} />
-          <p class="note up1">
-            {t('The chance that an innocent viewer matches as well is {odds}.', { odds: odds(m.chance) })}{' '}
-            {t('This names a wallet, not a person: somebody else may have used it.')}
+        <Match key={m.wallet} match={m} />
+      ))}
+      {notes && <div class="note up1">{notes}</div>}
+    </>
+  );
+}
+
+function Match({ match: m }: { match: Schemas['TraceMatch'] }): JSX.Element {
+  const headline = m.doubt
+    ? t('The copy came from {wallet}, whose owner is not known', { wallet: short(m.wallet) })
+    : t('The copy came from {who}', { who: m.name || m.email || short(m.wallet) });
+  return (
+    <div class="panel up1">
+      <div role="alert">
+        <h3 dir="auto">{headline}</h3>
+      </div>
+      <p>{[m.name && m.email, m.order_id && t('Order {id}', { id: m.order_id })].filter(Boolean).join(' · ')}</p>
+      <Copy text={m.wallet} of={t('Address')} />
+      <p class="note up1">
+        {t('The chance that an innocent viewer matches as well is {odds}.', { odds: odds(m.chance) })}{' '}
+        {t('This names a wallet, not a person: somebody else may have used it.')}
+      </p>
+      {m.detail && <p class="up1">{m.detail}</p>}
+      {m.history?.map((pass) => (
+        <div key={`${pass.contract} ${pass.token_id} ${pass.how}`} class="up1">
+          <p class="trace-pass">{pass.detail}</p>
+          {pass.can_take_back && <PassOf customer={pass.customer} contract={pass.contract} token={pass.token_id} />}
+          <p class="up1">
+            <a href={to('customer', pass.customer)}>{m.doubt ? t('See the pass') : t('See the customer')}</a>
           </p>
-          {m.customer ? (
-            <PassesOf customer={m.customer} />
-          ) : (
-            <p>{t('This wallet has none of your passes. To keep it out, change who may watch.')}</p>
-          )}
         </div>
       ))}
-    </>
+      {!m.history && <p>{t('To keep it out, change who may watch.')}</p>}
+    </div>
   );
 }
 

@@ -17,13 +17,15 @@ function note(v: Video): string {
   if (v.trace && !v.traced && prepared(v))
     return t('This file is not marked. Replace it below, and the new one will be.');
   return t(
-    'The mark is invisible, and viewers are told of it. The video takes twice the time to prepare, and twice the space.',
+    'The mark is hard to see, but can show as faint blotches on flat slides, above all dark ones. Viewers are told of it. The video takes twice the time to prepare, and twice the space.',
   );
 }
 
 export function Tracing({ video: v, save, busy, may }: SectionProps): JSX.Element | null {
-  const mayTrace = useMay('sessions:read') && v.traced && prepared(v);
-  const isForAll = v.gate?.public && !v.trace && !v.traced && !v.viewer_overlay;
+  // Only the origin knows whether an earlier file is marked.
+  const mayBeMarked = v.traced || !!v.previous?.length;
+  const mayTrace = useMay('sessions:read') && mayBeMarked && prepared(v);
+  const isForAll = v.gate?.public && !v.trace && !mayBeMarked && !v.viewer_overlay;
   if (isForAll || v.source?.card || !(may || mayTrace)) return null;
   const set = (what: Parameters<typeof change>[1]): void => void save(() => change(v.id, what));
   return (
