@@ -26,7 +26,7 @@ func (s *State) command(now time.Time, e event) []effect {
 	case erase:
 		s.erasing, s.saving = true, true
 		return append(s.abandon(), wipe{s.v.Epoch})
-	case setSupply, uploadStarted, uploadEnded, takeFile:
+	case setSupply, uploadStarted, uploadEnded, takeFile, takeEarlierFile:
 		out = s.abandon() // work under way is for the previous source
 	}
 	s.answerAfterSave = true
@@ -96,17 +96,20 @@ func (s *State) changed(now time.Time, e event) (*model.Video, error) {
 	case addCaptions, setCaptions, removeCaptions:
 		return withCaptions(v, e)
 	case startReplacing:
-		if v.Manifest == nil || *e.By.Replaces != replacing(v) {
+		planned := *e.By.Replaces
+		planned.KeepPrevious = false
+		if v.Manifest == nil || planned != replacing(v) {
 			return nil, fault.New("actors/video.Replace", fault.Conflict, "the video's file was just replaced: try again")
 		}
 		v.Replacement = e.By.ID
 	case takeFile:
 		return s.replaced(v, e.Video, e.Texts, now)
-	case dropPrevious:
-		if len(v.Previous) == 0 {
-			return nil, nil
-		}
-		v.Previous = nil
+	case dropPrevious, keepFile, releaseFile:
+		return withEarlierFileChange(v, e, now)
+	case reserveWindows:
+		return withReservedWindows(v, e)
+	case takeEarlierFile:
+		return undone(v, e, now)
 	case setSupply:
 		return s.withSupply(v, e.Supply)
 	case retry:

@@ -178,6 +178,18 @@ func (h *fakePorts) StoreTrimmedTexts(context.Context, model.Video, model.Excerp
 	return nil, nil
 }
 
+// EarlierFiles numbers a file by the last digit of its root.
+func (h *fakePorts) EarlierFiles(_ context.Context, v model.Video) (files []model.StoredFile, _ error) {
+	for _, root := range v.EarlierRoots() {
+		files = append(files, model.StoredFile{Manifest: &model.Manifest{Root: root, Cut: int(root[len(root)-1] - '0'), KeyWindows: 4}})
+	}
+	return files, nil
+}
+
+func (h *fakePorts) Restore(_ context.Context, old *model.Manifest, as model.Replaces) (*model.Manifest, error) {
+	return &model.Manifest{Root: "restored " + old.Root, Cut: as.Cut, FirstWindow: as.FirstWindow, KeyWindows: as.FirstWindow + 4}, nil
+}
+
 func (h *fakePorts) Supply(context.Context, model.Video) error { return nil }
 
 func (h *fakePorts) StoreTexts(context.Context, model.Video) (map[string]string, error) {

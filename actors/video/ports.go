@@ -13,6 +13,8 @@ import (
 type Catalog interface {
 	Create(ctx context.Context, v model.Video) (model.Video, error)
 	Get(ctx context.Context, id model.VideoID) (model.Video, error)
+	// EarlierFiles returns the earlier files of v that are still stored, newest first.
+	EarlierFiles(ctx context.Context, v model.Video) ([]model.StoredFile, error)
 	// Claim raises the record's epoch and returns the record.
 	Claim(ctx context.Context, id model.VideoID) (model.Video, error)
 	Put(ctx context.Context, v model.Video) (model.Video, error)
@@ -61,6 +63,8 @@ type Packager interface {
 	// PackAV1 returns the manifest of a packaged video with the ladder of a plan, or with none for nil. Conflict means
 	// that it has to wait.
 	PackAV1(ctx context.Context, v model.Video, plan *model.Plan) (*model.Manifest, error)
+	// Restore returns the manifest of an earlier file as the next file of its video. No file may use its key windows.
+	Restore(ctx context.Context, old *model.Manifest, as model.Replaces) (*model.Manifest, error)
 	// StoreTexts stores the captions that exist only in v's packaged file, and returns their revisions by id.
 	StoreTexts(ctx context.Context, v model.Video) (map[string]string, error)
 	// StoreTrimmedTexts stores all captions of v as they are in an excerpt, and returns their revisions by id. A track

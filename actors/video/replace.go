@@ -2,7 +2,6 @@ package video
 
 import (
 	"context"
-	"slices"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
@@ -13,16 +12,12 @@ import (
 // stays as it is until the new file is packaged, also if that fails. Then the record hands its content over and
 // deletes itself.
 
-const (
-	// finishWithin is how long viewers can finish the content with which they began.
-	finishWithin = 24 * time.Hour
-	// maxPrevious is how many contents are kept for them.
-	maxPrevious = 3
-)
+const trailerUnchanged = "the trailer has not changed: if it was made from the old file, make it again"
 
 // Replace returns a new record for a file that is to replace the one of a video. It fails with Conflict if the
-// video has no content yet. An earlier replacement that is not finished is given up.
-func (s *Videos) Replace(ctx context.Context, id model.VideoID) (model.Video, error) {
+// video has no content yet. An earlier replacement that is not finished is given up. With keepPrevious, the
+// replaced file is kept for tracing.
+func (s *Videos) Replace(ctx context.Context, id model.VideoID, keepPrevious bool) (model.Video, error) {
 	const op = "actors/video.Replace"
 	v, err := s.ports.Catalog.Get(ctx, id)
 	switch {
@@ -35,12 +30,19 @@ func (s *Videos) Replace(ctx context.Context, id model.VideoID) (model.Video, er
 	case v.Manifest == nil || v.Replaces != nil:
 		return v, fault.New(op, fault.Conflict, "the video is %s: wait until its file is ready, then replace it", v.State)
 	}
+	if keepPrevious {
+		if err := checkKeeping(v, v.Manifest); err != nil {
+			return v, err
+		}
+	}
+
 	if v.Replacement != "" {
 		if err := s.Delete(ctx, v.Replacement); err != nil && fault.KindOf(err) != fault.NotFound {
 			return v, fault.Wrap(op, err)
 		}
 	}
 	next := replacing(v)
+	next.KeepPrevious = keepPrevious
 	made, err := s.Create(ctx, model.Video{Title: v.Title, Creator: v.Creator, Trace: v.Trace, Replaces: &next})
 	if err != nil {
 		return made, fault.Wrap(op, err)
@@ -51,20 +53,9 @@ func (s *Videos) Replace(ctx context.Context, id model.VideoID) (model.Video, er
 	return made, fault.Wrap(op, err)
 }
 
-// dropPrevious is the command of DropPrevious.
-type dropPrevious struct{}
-
-func (dropPrevious) event() {}
-
-// DropPrevious deletes the earlier files of a video at once, which ends their sessions. It does nothing if there are
-// none.
-func (s *Videos) DropPrevious(ctx context.Context, id model.VideoID) (model.Video, error) {
-	return s.command(ctx, "actors/video.DropPrevious", id, dropPrevious{})
-}
-
 // replacing describes the next content of a packaged video, whose files and keys have other names than the present ones.
 func replacing(v model.Video) model.Replaces {
-	return model.Replaces{Video: v.ID, Cut: max(1, v.Manifest.Cut) + 1, FirstWindow: v.Manifest.KeyWindows}
+	return model.Replaces{Video: v.ID, Cut: max(1, v.Manifest.Cut) + 1, FirstWindow: max(v.Manifest.KeyWindows, v.ReservedWindows)}
 }
 
 // handOver gives the content of a finished record to the video that it is for.
@@ -115,13 +106,12 @@ func (s *State) replaced(v, with model.Video, texts map[string]string, now time.
 		return nil, fault.New(op, fault.Conflict, "the video has another replacement")
 	}
 	old := v.Manifest
-	v.Previous = append(slices.Clone(v.Previous), model.OldCut{Root: old.Root, Until: now.Add(finishWithin).UTC().Round(0)})
+	forViewers := finishWithin
 	if with.Excerpt != nil && with.Excerpt.DropPrevious {
-		for i := range v.Previous {
-			v.Previous[i].Until = now.UTC().Round(0) // timeCame follows at once
-		}
+		forViewers = 0
 	}
-	v.Previous = v.Previous[max(0, len(v.Previous)-maxPrevious):]
+	aboutOldFile := retireFile(&v, now, forViewers, with.Replaces.KeepPrevious)
+
 	tracks := v.TextTracks()
 	v.Source, v.Plan, v.Done, v.Manifest, v.Replacement = with.Source, with.Plan, with.Done, with.Manifest, ""
 	if s.newFile(&v); v.NeedsUpload() {
@@ -133,23 +123,14 @@ func (s *State) replaced(v, with model.Video, texts map[string]string, now time.
 		notes = moveDetails(&v, *with.Excerpt, tracks, texts)
 	} else {
 		notes = keepDetails(&v, old, tracks, texts)
-	}
-	if v.Trailer != "" {
-		notes = append(notes, "the trailer has not changed: if it was made from the old file, make it again")
-	}
-	if old.Traced {
-		notes = append(notes, "copies of the old file can no longer be traced")
-	}
-	v.Replaced = &model.Replaced{At: now.UTC().Round(0), Notes: notes}
-	return &v, nil
-}
-
-// forgotten returns the roots of the contents that a change removed from the list.
-func forgotten(before, after []model.OldCut) (roots []string) {
-	for _, c := range before {
-		if !slices.ContainsFunc(after, func(kept model.OldCut) bool { return kept.Root == c.Root }) {
-			roots = append(roots, c.Root)
+		if len(v.Chapters) == 0 {
+			v.Chapters = with.Chapters
 		}
 	}
-	return roots
+	if v.Trailer != "" {
+		notes = append(notes, trailerUnchanged)
+	}
+	notes = append(notes, aboutOldFile...)
+	v.Replaced = &model.Replaced{At: now.UTC().Round(0), Notes: notes}
+	return &v, nil
 }

@@ -156,7 +156,7 @@ func (s *State) saved(now time.Time, v model.Video) []effect {
 		s.stopped = true
 		return []effect{answer{}, remove{s.v}, retire{Gone: true}}
 	}
-	gone, begun := forgotten(s.v.Previous, v.Previous), s.v.Beginning
+	gone, begun := forgotten(s.v, v), s.v.Beginning
 	before := s.v
 	s.v = v
 	var out []effect
@@ -242,7 +242,7 @@ func publishable(v *model.Video) {
 	}
 }
 
-// timeCame publishes a video at its time, and gives up previous contents whose viewers had time to finish.
+// timeCame publishes a video at its time, and gives up the earlier files whose time is over.
 func (s *State) timeCame(now time.Time) []effect {
 	v := s.next()
 	if at := v.NextTime(); at.IsZero() || now.Before(at) {
@@ -253,7 +253,9 @@ func (s *State) timeCame(now time.Time) []effect {
 		v.SetRehearse(false)
 		publishable(&v)
 	}
-	v.Previous = slices.DeleteFunc(slices.Clone(v.Previous), func(c model.OldCut) bool { return !now.Before(c.Until) })
+	giveUp(&v, now,
+		func(c model.OldCut) bool { return !now.Before(c.Until) },
+		func(k model.KeptFile) bool { return !now.Before(k.Until) })
 	return s.save(v)
 }
 

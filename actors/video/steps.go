@@ -44,6 +44,9 @@ func (s *State) stepDone(now time.Time, e stepDone) []effect {
 	case v.State == model.Uploaded:
 		v.Source, v.Plan, v.Done = &e.Source, &e.Plan, nil
 		v.State = model.Probed
+		if len(v.Chapters) == 0 {
+			v.Chapters = e.Source.Chapters
+		}
 	case v.State == model.Transcoding && e.Manifest != nil:
 		v.Manifest, v.Beginning = e.Manifest, nil
 		v.State = model.Packaged

@@ -3,6 +3,7 @@ package cli
 import (
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/earlier"
 	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/cli/shop"
 	"github.com/streamgate/streamgate/internal/client"
@@ -17,7 +18,7 @@ func videoCmd(d Deps, api *kit.API) *cobra.Command {
 		videoSummaryCmd(d, api, "show", "Show a video's state and details", "GET", "/v1/videos/%s"),
 		videoSummaryCmd(d, api, "publish", "Make a video available to viewers who pass its gate", "POST", "/v1/videos/%s:publish"),
 		confirmingLoss(api, videoSummaryCmd(d, api, "unpublish", "Take a video offline and end its sessions", "POST", "/v1/videos/%s:unpublish")),
-		videoDropPreviousCmd(d, api),
+		videoDropPreviousCmd(d, api), earlier.UndoCmd(api), earlier.KeepCmd(api),
 		confirmingLoss(api, videoDeleteCmd(api)),
 		videoSetCmd(d, api), videoChaptersCmd(d, api), videoPosterCmd(d, api), shop.VideoOfferCmd(api),
 		videoPreviewCmd(api), videoSitesCmd(d, api), videoUploadCmd(d, api), videoUploadLinkCmd(d, api),

@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/earlier"
 	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/fault"
@@ -20,6 +21,7 @@ import (
 type moment struct {
 	seconds float64
 	given   bool
+	text    string // as it was typed
 }
 
 // Set implements pflag.Value.
@@ -31,7 +33,21 @@ func (m *moment) Set(text string) error {
 	if !ok {
 		return errors.New("want a time from the start of the video, such as 1:30, 1:02:03.5, 1m30s or 90")
 	}
-	m.seconds, m.given = seconds, true
+	m.seconds, m.given, m.text = seconds, true, text
+	return nil
+}
+
+// checkClear refuses an ambiguous time at a terminal. Scripts rely on its being seconds, so they only get a warning.
+func (m *moment) checkClear(d Deps, api *kit.API, flag string) error {
+	asMinutes, asSeconds, isAmbiguous := chapterlist.Ambiguous(m.text)
+	if !isAmbiguous {
+		return nil
+	}
+
+	if api.Keyboard != nil {
+		return kit.Usagef("%s %s is ambiguous: write %s for minutes and seconds, or %s for seconds", flag, m.text, asMinutes, asSeconds)
+	}
+	fmt.Fprintf(d.Err, "warning: %s %s is read as %s; for minutes and seconds, write %s\n", flag, m.text, asSeconds, asMinutes)
 	return nil
 }
 
@@ -59,10 +75,17 @@ func (f *cutFlags) addTo(cmd *cobra.Command) {
 }
 
 // request returns the body of a request, with the times.
-func (f *cutFlags) request() (map[string]any, error) {
+func (f *cutFlags) request(d Deps, api *kit.API) (map[string]any, error) {
 	if !f.from.given && !f.to.given {
 		return nil, kit.Usagef("want --from, --to or both")
 	}
+	if err := f.from.checkClear(d, api, "--from"); err != nil {
+		return nil, err
+	}
+	if err := f.to.checkClear(d, api, "--to"); err != nil {
+		return nil, err
+	}
+
 	body := map[string]any{"from_seconds": f.from.seconds}
 	if f.to.given {
 		body["to_seconds"] = f.to.seconds
@@ -70,12 +93,48 @@ func (f *cutFlags) request() (map[string]any, error) {
 	return body, nil
 }
 
-func (f *cutFlags) describe() string {
+// describe says how much of v the cut keeps, as in "0:01 of 2:10, from 0:00 to 0:01.3".
+func (f *cutFlags) describe(v model.Video) string {
 	end := "the end"
 	if f.to.given {
 		end = f.to.String()
 	}
-	return fmt.Sprintf("from %s to %s", chapterlist.Clock(f.from.seconds), end)
+	part := fmt.Sprintf("from %s to %s", chapterlist.Clock(f.from.seconds), end)
+	if v.Manifest == nil {
+		return "the video " + part
+	}
+
+	whole := v.Manifest.Duration.Seconds()
+	until := whole
+	if f.to.given {
+		until = min(whole, f.to.seconds)
+	}
+	return fmt.Sprintf("%s of %s, %s", chapterlist.RoundedClock(max(0, until-f.from.seconds)), chapterlist.RoundedClock(whole), part)
+}
+
+// videoForWarnings reads a video, or returns an empty one: a key may lack videos:read, and the change itself reports a
+// missing video.
+func videoForWarnings(ctx context.Context, c *client.Client, id string) model.Video {
+	var v model.Video
+	if err := c.Call(ctx, http.MethodGet, client.Path("/v1/videos/%s", id), nil, &v); err != nil {
+		return model.Video{}
+	}
+	return v
+}
+
+// trimWarnings says what a trim keeps of v, and what becomes of the old file.
+func trimWarnings(v model.Video, f cutFlags, drop, keep bool) []string {
+	lines := []string{"This keeps " + f.describe(v) + "."}
+	switch {
+	case keep:
+		return append(lines, "The old file is kept for 400 days. Until then, 'streamgate video undo' brings it back.")
+	case drop && v.Traced:
+		return append(lines, "The earlier files are deleted: the trim cannot be undone, and their copies cannot be traced afterwards.")
+	case drop:
+		return append(lines, "The earlier files are deleted: the trim cannot be undone.")
+	}
+	lines = append(lines, "For a day, 'streamgate video undo' brings the whole video back.")
+	return append(lines, earlier.TracingWarning(v, keep)...)
 }
 
 // requestCut calls a route that makes an excerpt. An error about a time names its flag; toFlag is that of the end.
@@ -89,27 +148,33 @@ func requestCut(ctx context.Context, c *client.Client, path string, body map[str
 
 func videoTrimCmd(d Deps, api *kit.API) *cobra.Command {
 	var f cutFlags
-	var dropPrevious bool
+	var dropPrevious, keepPrevious bool
 	var confirm *kit.Prompt
 	cmd := &cobra.Command{
 		Use: "trim VIDEO", Short: "Cut off the beginning or the end of a video; its link stays the same", Args: cobra.ExactArgs(1),
 		Long: `Keep only a part of a video. Times are rounded to the nearest frame. Captions and chapters
 move along. The video stays as it is until the new file is ready, and if that fails.
 
-A trim cannot be undone, and encodes the video again, which costs a little quality.
-Viewers who are watching can finish the old file, unless you pass --drop-previous.`,
+A trim encodes the video again, which costs a little quality. The old file is stored for a day:
+viewers can finish it, and 'streamgate video undo' brings it back. Copies of a traced file can be
+traced only while it is stored, so pass --keep-previous if you may need that.`,
 		Example: "  streamgate video trim hd2k4... --from 4:12 --to 1:31:05 --wait",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			body, err := f.request()
+			body, err := f.request(d, api)
 			if err != nil {
 				return err
 			}
 			body["drop_previous"] = dropPrevious
-			ctx, id := cmd.Context(), model.VideoID(args[0])
-			if err := confirm.Ask(ctx, "This keeps the video "+f.describe()+", and deletes the rest for good."); err != nil {
-				return err
+			if keepPrevious { // older origins refuse the field
+				body["keep_previous"] = true
 			}
+			ctx, id := cmd.Context(), model.VideoID(args[0])
 			return api.With(func(c *client.Client) error {
+				v := videoForWarnings(ctx, c, args[0])
+				if err := confirm.Warn(ctx, trimWarnings(v, f, dropPrevious, keepPrevious)...); err != nil {
+					return err
+				}
+
 				next, err := requestCut(ctx, c, client.Path("/v1/videos/%s:trim", args[0]), body, "--to")
 				switch {
 				case err != nil:
@@ -126,7 +191,8 @@ Viewers who are watching can finish the old file, unless you pass --drop-previou
 			})
 		}}
 	f.addTo(cmd)
-	cmd.Flags().BoolVar(&dropPrevious, "drop-previous", false, "delete the old file as soon as the new one is ready, and end its sessions")
+	cmd.Flags().BoolVar(&dropPrevious, "drop-previous", false, "delete the old file as soon as the new one is ready, which ends its sessions, undo and tracing")
+	earlier.KeepFlag(cmd, &keepPrevious)
 	confirm = api.Confirming(cmd)
 	return cmd
 }
@@ -144,7 +210,7 @@ then a copy of the whole video, with the same title, description and poster.`,
 		Example: "  streamgate video clip hd2k4... --from 1:30 --to 4:00 --title 'The first knot' --wait\n  streamgate video clip hd2k4... --series 7vq3... --wait",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			f.from.given = f.from.given || series != "" // a copy needs no times
-			body, err := f.request()
+			body, err := f.request(d, api)
 			if err != nil {
 				return err
 			}
@@ -159,6 +225,7 @@ then a copy of the whole video, with the same title, description and poster.`,
 				if err != nil {
 					return err
 				}
+				fmt.Fprintf(d.Err, "The clip keeps %s.\n", f.describe(videoForWarnings(cmd.Context(), c, args[0])))
 				return printNewVideo(cmd.Context(), d, api, c, made.ID, f.wait)
 			})
 		}}
@@ -183,11 +250,17 @@ Any other public video can be a trailer too: see --trailer of 'video set' and 's
 			if !first.given {
 				return kit.Usagef("want --first with the trailer's length, such as 3m")
 			}
-			ctx := cmd.Context()
-			if err := confirm.Ask(ctx, "This opens the video up to "+first.String()+" to everybody."); err != nil {
+			if err := first.checkClear(d, api, "--first"); err != nil {
 				return err
 			}
+			ctx := cmd.Context()
 			return api.With(func(c *client.Client) error {
+				opening := cutFlags{to: first}
+				kept := opening.describe(videoForWarnings(ctx, c, args[0]))
+				if err := confirm.Warn(ctx, "The trailer keeps "+kept+", and opens that to everybody."); err != nil {
+					return err
+				}
+
 				body := map[string]any{"to_seconds": first.seconds}
 				made, err := requestCut(ctx, c, client.Path("/v1/videos/%s:makeTrailer", args[0]), body, "--first")
 				if err != nil {

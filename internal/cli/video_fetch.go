@@ -21,14 +21,15 @@ func isAddress(arg string) bool {
 
 // fetchRequest is the body of POST /v1/uploads:fetch.
 type fetchRequest struct {
-	URL         string          `json:"url"`
-	Video       string          `json:"video,omitempty"`
-	AudioTracks string          `json:"audio_tracks,omitempty"`
-	Title       string          `json:"title,omitempty"`
-	Gate        json.RawMessage `json:"gate,omitempty"`
-	Listed      bool            `json:"listed,omitempty"`
-	AV1         *bool           `json:"av1,omitempty"`
-	Trace       bool            `json:"trace,omitempty"`
+	URL          string          `json:"url"`
+	Video        string          `json:"video,omitempty"`
+	AudioTracks  string          `json:"audio_tracks,omitempty"`
+	Title        string          `json:"title,omitempty"`
+	Gate         json.RawMessage `json:"gate,omitempty"`
+	Listed       bool            `json:"listed,omitempty"`
+	AV1          *bool           `json:"av1,omitempty"`
+	Trace        bool            `json:"trace,omitempty"`
+	KeepPrevious bool            `json:"keep_previous,omitempty"`
 }
 
 // fetch is send for an address.

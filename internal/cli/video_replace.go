@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/earlier"
 	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/fault"
@@ -18,7 +19,8 @@ import (
 )
 
 func videoReplaceCmd(d Deps, api *kit.API) *cobra.Command {
-	var audioTracks string
+	var file newFile
+	var confirm *kit.Prompt
 	cmd := &cobra.Command{
 		Use: "replace VIDEO FILE", Short: "Replace a video's file; its link and gate stay the same", Args: cobra.ExactArgs(2),
 		Long: `Upload a new file for a video. The old one stays until the new one is ready, and viewers
@@ -27,12 +29,22 @@ chapters are kept. If the new file has another length, the command says so befor
 and the captions are flagged for review. Viewers do not see what lies after the new end.
 A poster that you chose stays too, even if it is a frame of the old file.
 
+The old file is stored for a day, in which 'streamgate video undo' brings it back. Copies of a
+traced file can be traced only while it is stored, so pass --keep-previous if you may need that.
+
 A video that has no file, or one that failed, gets FILE as its first. This ends its
 unfinished upload. FILE can also be an address, which the origin fetches.`,
 		Example: "  streamgate video replace hd2k4... better.mp4",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return api.With(func(c *client.Client) error {
-				to, err := sendReplacement(cmd.Context(), d, c, args[0], args[1], audioTracks)
+				ctx := cmd.Context()
+				v := videoForWarnings(ctx, c, args[0])
+				if err := confirm.Warn(ctx, earlier.TracingWarning(v, file.keepPrevious)...); err != nil {
+					return err
+				}
+
+				file.video, file.path = args[0], args[1]
+				to, err := sendReplacement(ctx, d, c, v, file)
 				if err != nil {
 					return err
 				}
@@ -47,41 +59,48 @@ unfinished upload. FILE can also be an address, which the origin fetches.`,
 				return nil
 			})
 		}}
-	audioTracksFlag(cmd, &audioTracks)
+	audioTracksFlag(cmd, &file.audioTracks)
+	earlier.KeepFlag(cmd, &file.keepPrevious)
+	confirm = api.Confirming(cmd)
 	return cmd
 }
 
-// sendReplacement gives a video a file, which may be an address. It returns the record that has got it.
-func sendReplacement(ctx context.Context, d Deps, c *client.Client, id, file, audioTracks string) (string, error) {
-	if isAddress(file) {
-		record, err := fetchFile(ctx, d, c, fetchRequest{URL: file, Video: id, AudioTracks: audioTracks})
+// newFile is a file for an existing video.
+type newFile struct {
+	video, path  string // the path may be an address
+	audioTracks  string
+	keepPrevious bool
+}
+
+// sendReplacement gives a video a file, and returns the record that has got it. V is from videoForWarnings.
+func sendReplacement(ctx context.Context, d Deps, c *client.Client, v model.Video, f newFile) (string, error) {
+	if isAddress(f.path) {
+		record, err := fetchFile(ctx, d, c, fetchRequest{URL: f.path, Video: f.video, AudioTracks: f.audioTracks, KeepPrevious: f.keepPrevious})
 		return string(record), err
 	}
-	if err := announceReplacement(ctx, c, d.Err, id, file); err != nil {
+	if err := announceReplacement(ctx, c, d.Err, v, f.path); err != nil {
 		return "", err
 	}
-	to, err := findUploadTarget(ctx, c, id)
+	to, err := findUploadTarget(ctx, c, f)
 	if err != nil {
 		return "", err
 	}
-	to.Metadata["filename"] = title.FileName(file)
-	if audioTracks != "" {
-		to.Metadata[soundtrack.MetadataKey] = audioTracks
+	to.Metadata["filename"] = title.FileName(f.path)
+	if f.audioTracks != "" {
+		to.Metadata[soundtrack.MetadataKey] = f.audioTracks
 	}
 	m := newMeter(d.Err)
 	defer m.end()
-	_, err = c.Upload(ctx, file, to.Metadata, m.watch("sent", time.Minute).Moved)
+	_, err = c.Upload(ctx, f.path, to.Metadata, m.watch("sent", time.Minute).Moved)
 	return to.Video, err
 }
 
 // announceReplacement says what a new file means for a video's captions and chapters. It fails only if the origin would
 // refuse the file.
-func announceReplacement(ctx context.Context, c *client.Client, w io.Writer, id, file string) error {
-	var v model.Video
-	unread := c.Call(ctx, http.MethodGet, client.Path("/v1/videos/%s", id), nil, &v) // a key may lack videos:read
+func announceReplacement(ctx context.Context, c *client.Client, w io.Writer, v model.Video, file string) error {
 	tracks := len(v.TextTracks())
-	if unread != nil || v.Manifest == nil || tracks+len(v.Chapters) == 0 {
-		return nil //nolint:nilerr // the replacement itself reports a missing video
+	if v.Manifest == nil || tracks+len(v.Chapters) == 0 {
+		return nil
 	}
 	length, err := c.Length(ctx, file)
 	old := v.Manifest.Duration
@@ -96,7 +115,7 @@ func announceReplacement(ctx context.Context, c *client.Client, w io.Writer, id,
 	}
 	fmt.Fprintf(w, "The new file lasts %s, the old one %s.\n", length.Round(time.Second), old.Round(time.Second))
 	if tracks > 0 {
-		fmt.Fprintf(w, "The captions are kept, and flagged for review: streamgate captions list %s\n", id)
+		fmt.Fprintf(w, "The captions are kept, and flagged for review: streamgate captions list %s\n", v.ID)
 	}
 	v.Manifest.Duration = length
 	if late := len(v.Chapters) - len(v.ChaptersShown()); late > 0 {
@@ -122,8 +141,13 @@ type uploadTarget struct {
 }
 
 // findUploadTarget starts a replacement. For a video without a usable file it returns the video itself.
-func findUploadTarget(ctx context.Context, c *client.Client, id string) (to uploadTarget, err error) {
-	err = c.Call(ctx, http.MethodPost, client.Path("/v1/videos/%s:replace", id), nil, &to)
+func findUploadTarget(ctx context.Context, c *client.Client, f newFile) (to uploadTarget, err error) {
+	id := f.video
+	path := client.Path("/v1/videos/%s:replace", id)
+	if f.keepPrevious {
+		path += "?keep_previous=true"
+	}
+	err = c.Call(ctx, http.MethodPost, path, nil, &to)
 	if err == nil || fault.KindOf(err) != fault.Conflict {
 		return to, err
 	}
@@ -139,18 +163,33 @@ func findUploadTarget(ctx context.Context, c *client.Client, id string) (to uplo
 
 func videoDropPreviousCmd(d Deps, api *kit.API) *cobra.Command {
 	cmd := videoSummaryCmd(d, api, "drop-previous", "Delete the files that were replaced, and end their sessions", "POST", "/v1/videos/%s:dropPrevious")
-	cmd.Long = `Delete the files that were replaced, and end their sessions. A poster that you chose stays,
-even if it is a frame of a deleted file: change it with 'streamgate video poster'.`
+	cmd.Long = `Delete the files that were replaced, and end their sessions. They cannot be brought back with
+'streamgate video undo', and their copies cannot be traced afterwards. Files that you keep for
+tracing only lose their sessions: see 'streamgate video keep-previous --release'.
+
+A poster that you chose stays, even if it is a frame of a deleted file: change it with
+'streamgate video poster'.`
+	confirm := api.Confirming(cmd)
 	drop := cmd.RunE
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		var before model.Video
-		unread := api.With(func(c *client.Client) error { // a key may lack videos:read
-			return c.Call(cmd.Context(), http.MethodGet, client.Path("/v1/videos/%s", args[0]), nil, &before)
+		var files []model.FileStatus
+		_ = api.With(func(c *client.Client) (err error) { // a key may lack videos:read, and an older origin the list
+			before = videoForWarnings(cmd.Context(), c, args[0])
+			files, err = earlier.Files(cmd.Context(), c, args[0])
+			return err
 		})
+		if err := confirm.Warn(cmd.Context(), earlier.DropWarning(files)...); err != nil {
+			return err
+		}
 		if err := drop(cmd, args); err != nil {
 			return err
 		}
-		if unread == nil && len(before.Previous) == 0 {
+
+		for _, kept := range before.Kept {
+			fmt.Fprintf(d.Err, "File %d stays stored for tracing. To delete it: streamgate video keep-previous %s --file %[1]d --release\n", kept.File, args[0])
+		}
+		if before.ID != "" && len(before.EarlierRoots()) == 0 {
 			fmt.Fprintf(d.Err, "Nothing to delete: video %s has no earlier file.\n", args[0])
 		}
 		return nil

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/earlier"
 	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/media/chapterlist"
@@ -40,12 +41,16 @@ func videoSummaryCmd(d Deps, api *kit.API, verb, short, method, path string) *co
 				if verb == "publish" && v.WatchURL == "" {
 					fmt.Fprintln(d.Err, "Nobody can watch yet, because no edge is running. To add one: streamgate cluster invite --roles edge")
 				}
-				return printVideo(d.Out, v)
+				var files []model.FileStatus
+				if len(v.EarlierRoots()) > 0 {
+					files, _ = earlier.Files(cmd.Context(), c, args[0]) // a key may lack videos:read, and an older origin the list
+				}
+				return printVideo(d.Out, v, files...)
 			})
 		}}
 }
 
-func printVideo(w io.Writer, v model.Video) error {
+func printVideo(w io.Writer, v model.Video, files ...model.FileStatus) error {
 	tw := kit.NewTable(w)
 	line := func(name, format string, args ...any) {
 		fmt.Fprintf(tw, "%s\t%s\n", name, kit.Printable(fmt.Sprintf(format, args...)))
@@ -88,8 +93,12 @@ func printVideo(w io.Writer, v model.Video) error {
 	if v.Replacement != "" {
 		line("new file", "streamgate video progress %s --new-file", v.ID)
 	}
-	for _, old := range v.Previous {
-		line("earlier file", "kept for its viewers until %s; to delete it now: streamgate video drop-previous %s", old.Until.Local().Format(time.DateTime+" MST"), v.ID)
+	for _, f := range files {
+		line("earlier file", "%s", earlier.Describe(v.ID, f))
+	}
+	if len(v.Previous) > 0 {
+		until := v.Previous[len(v.Previous)-1].Until.Local().Format(time.DateTime + " MST")
+		line("earlier file", "kept for its viewers until %s; to delete it now: streamgate video drop-previous %s", until, v.ID)
 	}
 	if v.Replaced != nil {
 		for _, note := range v.Replaced.Notes {

@@ -1,6 +1,8 @@
 package model
 
 import (
+	"encoding/json"
+	"slices"
 	"strconv"
 	"time"
 )
@@ -11,18 +13,100 @@ type Replaces struct {
 	Video       VideoID `json:"video"`
 	Cut         int     `json:"cut"`              // of the manifest
 	FirstWindow int     `json:"first_key_window"` // of the manifest
+	// KeepPrevious keeps the replaced file for tracing.
+	KeepPrevious bool `json:"keep_previous,omitempty"`
 }
 
 // Replaced says when a video got its current file, and what of the video did not fit that file.
 type Replaced struct {
 	At    time.Time `json:"at"`
 	Notes []string  `json:"notes,omitempty"` // for the creator, one sentence each
+	// RestoredFile is the number of the earlier file that an undo brought back as the current one.
+	RestoredFile int `json:"restored_file,omitempty"`
+	// PreviousDeletedAt is when the replaced file was deleted.
+	PreviousDeletedAt time.Time `json:"previous_deleted_at,omitzero"`
 }
 
 // OldCut is the content that a video had before its file was replaced. Viewers who had begun with it finish it.
 type OldCut struct {
 	Root  string    `json:"root"` // of its manifest
 	Until time.Time `json:"until"`
+}
+
+// KeptFile is an earlier file that stays stored for tracing, whether or not its viewers may still finish it.
+type KeptFile struct {
+	File  int       `json:"file"` // Manifest.Number
+	Root  string    `json:"root"`
+	Until time.Time `json:"until"`
+}
+
+// StoredFile is a file that a video had before a trim, a replacement or an undo.
+type StoredFile struct {
+	Manifest   *Manifest
+	ReplacedAt time.Time       // zero if the release that replaced it did not record the time
+	Gate       json.RawMessage // of the video at that time; empty if it had none, or that is unknown
+	Details    *FileDetails    // nil if a release up to 0.5 replaced it
+}
+
+// FileDetails are the fields of a video that an undo brings back together with its file.
+type FileDetails struct {
+	Source          *Source   `json:"source,omitempty"`
+	Plan            *Plan     `json:"plan,omitempty"`
+	Done            []int     `json:"chunks_done,omitempty"`
+	Excerpt         *Excerpt  `json:"excerpt,omitempty"`
+	Captions        []Caption `json:"captions,omitzero"`
+	CaptionsPending bool      `json:"captions_pending,omitempty"`
+	Chapters        []Chapter `json:"chapters,omitempty"`
+	// NextCaptions and NextChapters are what the next file began with. Any difference is the creator's later work.
+	NextCaptions []Caption `json:"next_captions,omitempty"`
+	NextChapters []Chapter `json:"next_chapters,omitempty"`
+}
+
+// FileStatus is what creators learn about a StoredFile.
+type FileStatus struct {
+	File        int       `json:"file"`
+	Seconds     float64   `json:"duration_seconds"`
+	Traced      bool      `json:"traced"`
+	Kept        bool      `json:"kept"`
+	ReplacedAt  time.Time `json:"replaced_at,omitzero"`
+	StoredUntil time.Time `json:"stored_until"`
+	// IsDefault is true for the file that an undo brings back if it names none.
+	IsDefault    bool     `json:"undo_default"`
+	GateChanged  bool     `json:"gate_changed"`
+	UndoWarnings []string `json:"undo_warnings,omitempty"`
+}
+
+// Undo asks for an earlier file.
+type Undo struct {
+	File int `json:"file,omitempty"` // 0 for the one that the current file replaced
+	// UseCurrentGate accepts that the gate has changed since that file was replaced.
+	UseCurrentGate bool `json:"use_current_gate,omitempty"`
+	// KeepPrevious keeps the current file for tracing.
+	KeepPrevious bool `json:"keep_previous,omitempty"`
+}
+
+// EarlierRoots returns the roots of the earlier files that are stored, each once.
+func (v Video) EarlierRoots() (roots []string) {
+	for _, c := range v.Previous {
+		roots = append(roots, c.Root)
+	}
+	for _, k := range v.Kept {
+		if !slices.Contains(roots, k.Root) {
+			roots = append(roots, k.Root)
+		}
+	}
+	return roots
+}
+
+// StoredUntil returns when the earlier file with this root is deleted, zero if the video does not have it.
+func (v Video) StoredUntil(root string) time.Time {
+	if i := slices.IndexFunc(v.Kept, func(k KeptFile) bool { return k.Root == root }); i >= 0 {
+		return v.Kept[i].Until
+	}
+	if i := slices.IndexFunc(v.Previous, func(c OldCut) bool { return c.Root == root }); i >= 0 {
+		return v.Previous[i].Until
+	}
+	return time.Time{}
 }
 
 // Named returns the name of a folder of this content. The first content of a video has plain names. Later ones have a
@@ -40,6 +124,11 @@ func (v Video) NextTime() time.Time {
 	for _, c := range v.Previous {
 		if at.IsZero() || c.Until.Before(at) {
 			at = c.Until
+		}
+	}
+	for _, k := range v.Kept {
+		if at.IsZero() || k.Until.Before(at) {
+			at = k.Until
 		}
 	}
 	return at

@@ -22,6 +22,8 @@ type Source struct {
 	// Captions are the text tracks that are kept.
 	Captions  []CaptionSource `json:"captions,omitempty"`
 	SizeBytes int64           `json:"size_bytes"`
+	// Chapters are those in the file. Only the video stores them, if it has none of its own.
+	Chapters []Chapter `json:"-"`
 	// Picture is the index of the video track that is used, counted from 0.
 	Picture int `json:"picture,omitempty"`
 	// Turned is the orientation of the picture in the file, such as Upright. It is empty in

@@ -65,7 +65,11 @@ type Video struct {
 	Replaced    *Replaced `json:"replaced,omitempty"`
 	// Previous are the contents that some viewers still watch, oldest first.
 	Previous []OldCut `json:"previous,omitempty"`
-	Show     *Show    `json:"show,omitempty"` // nil for an upload
+	// Kept are the earlier files that stay for tracing.
+	Kept []KeptFile `json:"kept,omitempty"`
+	// ReservedWindows is the first key window that no undo has set aside.
+	ReservedWindows int   `json:"reserved_key_windows,omitempty"`
+	Show            *Show `json:"show,omitempty"` // nil for an upload
 	// AV1 is whether the video's files get an AV1 ladder, nil to follow origin.av1.
 	AV1       *bool     `json:"av1,omitempty"`
 	AV1Status AV1Status `json:"av1_status,omitzero"`

@@ -144,8 +144,24 @@ func (v videos) SupplyFrom(ctx context.Context, id model.VideoID, from model.Sup
 	return v.linked(v.role.videos.SupplyFrom(ctx, id, from))
 }
 
-func (v videos) Replace(ctx context.Context, id model.VideoID) (model.Video, error) {
-	return v.role.videos.Replace(ctx, id)
+func (v videos) Replace(ctx context.Context, id model.VideoID, keepPrevious bool) (model.Video, error) {
+	return v.role.videos.Replace(ctx, id, keepPrevious)
+}
+
+func (v videos) EarlierFiles(ctx context.Context, id model.VideoID) ([]model.FileStatus, error) {
+	return v.role.videos.EarlierFiles(ctx, id)
+}
+
+func (v videos) Undo(ctx context.Context, id model.VideoID, u model.Undo) (model.Video, error) {
+	return v.linked(v.role.videos.Undo(ctx, id, u))
+}
+
+func (v videos) KeepFile(ctx context.Context, id model.VideoID, number int) (model.Video, error) {
+	return v.linked(v.role.videos.KeepFile(ctx, id, number))
+}
+
+func (v videos) ReleaseFile(ctx context.Context, id model.VideoID, number int) (model.Video, error) {
+	return v.linked(v.role.videos.ReleaseFile(ctx, id, number))
 }
 
 func (v videos) DropPrevious(ctx context.Context, id model.VideoID) (model.Video, error) {

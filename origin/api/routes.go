@@ -43,7 +43,6 @@ func (s *Server) accountRoutes() []rest.Route {
 		{Pattern: "POST /v1/videos/{video}:publish", Scope: account.VideosWrite, Handle: s.publish(true), Action: "video.publish"},
 		{Pattern: "POST /v1/videos/{video}:unpublish", Scope: account.VideosWrite, Handle: s.publish(false), Action: "video.unpublish"},
 		{Pattern: "POST /v1/videos/{video}:replace", Scope: account.VideosWrite, Handle: s.replace, Action: "video.replace"},
-		{Pattern: "POST /v1/videos/{video}:dropPrevious", Scope: account.VideosWrite, Handle: s.dropPrevious, Action: "video.dropPrevious"},
 		// videos_batch.go
 		{Pattern: "POST /v1/videos:batch", Scope: account.VideosWrite, Handle: s.batch, Action: "video.batch"},
 		// videos_captions.go
@@ -54,6 +53,11 @@ func (s *Server) accountRoutes() []rest.Route {
 		{Pattern: "PUT /v1/videos/{video}/captions/{captions}", Scope: account.VideosWrite, Handle: s.putCaptions, Action: "captions.set", Stream: true},
 		{Pattern: "DELETE /v1/videos/{video}/captions/{captions}", Scope: account.VideosWrite, Handle: s.deleteCaptions, Action: "captions.remove"},
 		// videos_cut.go
+		{Pattern: "GET /v1/videos/{video}/earlier_files", Scope: account.VideosRead, Handle: s.listEarlierFiles},
+		{Pattern: "POST /v1/videos/{video}:undo", Scope: account.VideosWrite, Handle: s.undo, Action: "video.undo"},
+		{Pattern: "POST /v1/videos/{video}:keepFile", Scope: account.VideosWrite, Handle: s.keepFile, Action: "video.keepFile"},
+		{Pattern: "POST /v1/videos/{video}:releaseFile", Scope: account.VideosWrite, Handle: s.releaseFile, Action: "video.releaseFile"},
+		{Pattern: "POST /v1/videos/{video}:dropPrevious", Scope: account.VideosWrite, Handle: s.dropPrevious, Action: "video.dropPrevious"},
 		{Pattern: "POST /v1/videos/{video}:trim", Scope: account.VideosWrite, Handle: s.trim, Action: "video.trim"},
 		{Pattern: "POST /v1/videos/{video}:clip", Scope: account.VideosWrite, Handle: s.clip, Action: "video.clip"},
 		{Pattern: "POST /v1/videos/{video}:makeTrailer", Scope: account.VideosWrite, Handle: s.makeTrailer,

@@ -22,6 +22,8 @@ type fetchRequest struct {
 	URL         string        `json:"url"`
 	AudioTracks string        `json:"audio_tracks"`
 	Video       model.VideoID `json:"video"`
+	// KeepPrevious keeps the file that Video has for tracing.
+	KeepPrevious bool `json:"keep_previous"`
 	// The rest describes a new video.
 	Title  *string         `json:"title"`
 	Gate   json.RawMessage `json:"gate"`
@@ -66,7 +68,7 @@ func (s *Server) fetchTarget(r *http.Request, in fetchRequest, name string) (v m
 	if in.Video != "" {
 		noteVideo(r, firstOf("", string(in.Video)))
 		if v, err = s.Videos.Get(r.Context(), in.Video); err == nil && v.Manifest != nil {
-			v, err = s.Videos.Replace(r.Context(), v.ID)
+			v, err = s.Videos.Replace(r.Context(), v.ID, in.KeepPrevious)
 		}
 		return v, nil, err
 	}

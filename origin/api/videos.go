@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"net/http"
@@ -36,11 +37,10 @@ type Videos interface {
 	SetCommonSites(ctx context.Context, creator string, sites []model.Site) error
 	CommonSites(ctx context.Context, creator string) ([]model.Site, error)
 	// Replace returns the record to which a new file for the video is uploaded.
-	Replace(ctx context.Context, id model.VideoID) (model.Video, error)
+	Replace(ctx context.Context, id model.VideoID, keepPrevious bool) (model.Video, error)
 	// SupplyFrom makes the origin get the file of a video that has none.
 	SupplyFrom(ctx context.Context, id model.VideoID, from model.Supply) (model.Video, error)
-	// DropPrevious deletes the video's earlier files, which ends their sessions.
-	DropPrevious(ctx context.Context, id model.VideoID) (model.Video, error)
+	EarlierFiles
 	Delete(ctx context.Context, id model.VideoID) error
 	Progress(ctx context.Context, id model.VideoID) (model.Progress, error)
 	// Watch sends the progress now and at each change. A slow reader may miss some, but never the latest. The
@@ -175,7 +175,11 @@ func (s *Server) replace(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	made, err := s.Videos.Replace(r.Context(), id)
+	keep := cmp.Or(r.URL.Query().Get("keep_previous"), "false")
+	if keep != "true" && keep != "false" {
+		return fault.At("origin/api.replace", fault.Invalid, "keep_previous", "%.20q: want true or false", keep)
+	}
+	made, err := s.Videos.Replace(r.Context(), id, keep == "true")
 	if err != nil {
 		return err
 	}
@@ -191,11 +195,6 @@ func (s *Server) replacementWarnings(ctx context.Context, v model.Video) []rest.
 		return nil
 	}
 	return []rest.Warning{{Detail: "the video's new file is not ready yet: until it is, this gate applies to the old file"}}
-}
-
-// dropPrevious answers POST /v1/videos/{video}:dropPrevious.
-func (s *Server) dropPrevious(w http.ResponseWriter, r *http.Request) error {
-	return videoAction(s.Videos.DropPrevious)(w, r)
 }
 
 // publish answers POST /v1/videos/{video}:publish and :unpublish.

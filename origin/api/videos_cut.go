@@ -19,7 +19,7 @@ import (
 // Excerpts trims videos and makes clips; *excerpt.Service implements it.
 type Excerpts interface {
 	Check(ctx context.Context, v model.Video, r excerpt.Range) (model.Excerpt, error)
-	Trim(ctx context.Context, v model.Video, r excerpt.Range, dropPrevious bool) (model.Video, error)
+	Trim(ctx context.Context, v model.Video, r excerpt.Range, old excerpt.OldFile) (model.Video, error)
 	Clip(ctx context.Context, v model.Video, e model.Excerpt, draft model.Video) (model.Video, error)
 }
 
@@ -41,18 +41,18 @@ func (s *Server) readForVideo(w http.ResponseWriter, r *http.Request, in any) (m
 	return s.Videos.Get(r.Context(), id)
 }
 
-// trim answers POST /v1/videos/{video}:trim {from_seconds?, to_seconds?, drop_previous?} with the record that prepares
-// the new file.
+// trim answers POST /v1/videos/{video}:trim {from_seconds?, to_seconds?, drop_previous?, keep_previous?} with the record
+// that prepares the new file.
 func (s *Server) trim(w http.ResponseWriter, r *http.Request) error {
 	var in struct {
 		excerpt.Range
-		DropPrevious bool `json:"drop_previous"`
+		excerpt.OldFile
 	}
 	v, err := s.readForVideo(w, r, &in)
 	if err != nil {
 		return err
 	}
-	next, err := s.Excerpts.Trim(r.Context(), v, in.Range, in.DropPrevious)
+	next, err := s.Excerpts.Trim(r.Context(), v, in.Range, in.OldFile)
 	if err != nil {
 		return err
 	}
@@ -202,4 +202,81 @@ func (s *Server) checkSeriesTrailer(ctx context.Context, id model.VideoID, of mo
 		return nil
 	}
 	return s.Trailers.Check(ctx, id, of.Creator, "", of.ID)
+}
+
+// EarlierFiles is the part of Videos about the files that a trim, a replacement or an undo has replaced.
+type EarlierFiles interface {
+	// EarlierFiles describes those that are still stored, newest first.
+	EarlierFiles(ctx context.Context, id model.VideoID) ([]model.FileStatus, error)
+	Undo(ctx context.Context, id model.VideoID, u model.Undo) (model.Video, error)
+	// KeepFile keeps a file for tracing, and ReleaseFile reverses that.
+	KeepFile(ctx context.Context, id model.VideoID, number int) (model.Video, error)
+	ReleaseFile(ctx context.Context, id model.VideoID, number int) (model.Video, error)
+	// DropPrevious ends their sessions, and deletes those that are not kept.
+	DropPrevious(ctx context.Context, id model.VideoID) (model.Video, error)
+}
+
+// listEarlierFiles answers GET /v1/videos/{video}/earlier_files.
+func (s *Server) listEarlierFiles(w http.ResponseWriter, r *http.Request) error {
+	id, err := rest.VideoID(r)
+	if err != nil {
+		return err
+	}
+
+	files, err := s.Videos.EarlierFiles(r.Context(), id)
+	if err != nil {
+		return err
+	}
+	return rest.Send(w, http.StatusOK, map[string]any{"files": rest.Listed(files)})
+}
+
+// undo answers POST /v1/videos/{video}:undo {file?, use_current_gate?, keep_previous?}.
+func (s *Server) undo(w http.ResponseWriter, r *http.Request) error {
+	var in model.Undo
+	v, err := s.readForVideo(w, r, &in)
+	if err != nil {
+		return err
+	}
+
+	if v, err = s.Videos.Undo(r.Context(), v.ID, in); err != nil {
+		return err
+	}
+	rest.NoteDetail(r, map[string]string{"file": strconv.Itoa(v.Replaced.RestoredFile)})
+	return rest.Send(w, http.StatusOK, v)
+}
+
+// keepFile answers POST /v1/videos/{video}:keepFile {file}.
+func (s *Server) keepFile(w http.ResponseWriter, r *http.Request) error {
+	return s.changeFile(w, r, s.Videos.KeepFile)
+}
+
+// releaseFile answers POST /v1/videos/{video}:releaseFile {file}.
+func (s *Server) releaseFile(w http.ResponseWriter, r *http.Request) error {
+	return s.changeFile(w, r, s.Videos.ReleaseFile)
+}
+
+func (s *Server) changeFile(w http.ResponseWriter, r *http.Request,
+	change func(context.Context, model.VideoID, int) (model.Video, error),
+) error {
+	var in struct {
+		File int `json:"file"`
+	}
+	v, err := s.readForVideo(w, r, &in)
+	if err != nil {
+		return err
+	}
+	if in.File < 1 {
+		return fault.At("origin/api.changeFile", fault.Invalid, "/file", "want the number of an earlier file")
+	}
+
+	rest.NoteDetail(r, map[string]string{"file": strconv.Itoa(in.File)})
+	if v, err = change(r.Context(), v.ID, in.File); err != nil {
+		return err
+	}
+	return rest.Send(w, http.StatusOK, v)
+}
+
+// dropPrevious answers POST /v1/videos/{video}:dropPrevious.
+func (s *Server) dropPrevious(w http.ResponseWriter, r *http.Request) error {
+	return videoAction(s.Videos.DropPrevious)(w, r)
 }

@@ -19,6 +19,27 @@ func (v *videos) DropPrevious(ctx context.Context, id model.VideoID) (model.Vide
 	return v.cat.Put(ctx, m)
 }
 
+func (v *videos) EarlierFiles(ctx context.Context, id model.VideoID) ([]model.FileStatus, error) {
+	m, err := v.cat.Get(ctx, id)
+	return []model.FileStatus{{File: 1, StoredUntil: m.CreatedAt, UndoWarnings: []string{"check the chapters"}}}, err
+}
+
+func (v *videos) Undo(ctx context.Context, id model.VideoID, u model.Undo) (model.Video, error) {
+	m, err := v.cat.Get(ctx, id)
+	m.Replaced = &model.Replaced{At: m.CreatedAt, RestoredFile: u.File}
+	return m, err
+}
+
+func (v *videos) KeepFile(ctx context.Context, id model.VideoID, number int) (model.Video, error) {
+	m, err := v.cat.Get(ctx, id)
+	m.Kept = []model.KeptFile{{File: number, Root: "old", Until: m.CreatedAt}}
+	return m, err
+}
+
+func (v *videos) ReleaseFile(ctx context.Context, id model.VideoID, _ int) (model.Video, error) {
+	return v.cat.Get(ctx, id)
+}
+
 func TestCreatorDropsEarlierFilesAndIsWarnedOfAnEarlyGate(t *testing.T) {
 	w := open(t, cluster{})
 	w.want(201, nil, "POST", "/v1/videos", `{"title":"The new file"}`)

@@ -62,6 +62,9 @@ func (c *Catalog) putEvents(t *kv.Txn, old, now model.Video) error {
 		}
 		if what == model.VideoReady && gotNewFile(old, now) {
 			data["replaced"] = true
+			if now.Replaced.RestoredFile != 0 {
+				data["undone"] = true
+			}
 		}
 		if err := c.putEvent(t, now, what, now.UpdatedAt, data); err != nil {
 			return err

@@ -28,11 +28,14 @@ func PublishedIn(db *kv.DB) (ids []model.VideoID, err error) {
 
 // videosIn returns the videos of a database, in all formats.
 func videosIn(db *kv.DB) *kv.Bucket {
-	return db.Bucket("catalog_videos").WithFormat(compat.ShowSettings)
+	return db.Bucket("catalog_videos").WithFormat(compat.KeptFiles)
 }
 
 // formatOf returns the oldest format that can hold a video.
 func formatOf(v model.Video) byte {
+	if len(v.Kept) > 0 || (v.Replaces != nil && v.Replaces.KeepPrevious) {
+		return compat.KeptFiles
+	}
 	if v.Trace || v.Traced {
 		return compat.Tracing
 	}

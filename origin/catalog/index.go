@@ -54,6 +54,7 @@ type indexed struct {
 	ExternalID  string           `json:"external_id"`
 	PublishAt   time.Time        `json:"publish_at"`
 	Previous    []model.OldCut   `json:"previous"`
+	Kept        []model.KeptFile `json:"kept"`
 	Show        *model.Show      `json:"show"`
 	Replaces    *model.Replaces  `json:"replaces"`
 	Gate        json.RawMessage  `json:"gate"`
@@ -72,7 +73,7 @@ type indexed struct {
 func indexedOf(v model.Video) indexed {
 	return indexed{ID: v.ID, Title: v.Title, Description: v.Description, Creator: v.Creator, State: v.State, Listed: v.Listed, Series: v.Series,
 		Free: v.Free, JoinedAt: v.JoinedAt, Publish: v.Publish, Announce: v.Announce, Show: v.Show, Offer: v.Offer, AV1: v.AV1Status,
-		Supply: v.Supply, Trailer: v.Trailer, TrailerOf: v.TrailerOf, Sites: v.Sites, Traced: v.Traced,
+		Supply: v.Supply, Trailer: v.Trailer, TrailerOf: v.TrailerOf, Sites: v.Sites, Traced: v.Traced, Kept: v.Kept,
 		ExternalID: v.ExternalID, PublishAt: v.PublishAt, Previous: v.Previous, Replaces: v.Replaces, Gate: v.Gate, Pending: v.CaptionsPending, CreatedAt: v.CreatedAt, UpdatedAt: v.UpdatedAt}
 }
 
@@ -222,7 +223,7 @@ func (c *Catalog) MissingGate(all []model.Series) []model.Series {
 // Scheduled returns the videos for which something is due (model.Video.NextTime), and the next time after now, zero if there is none.
 func (c *Catalog) Scheduled(now time.Time) (due []model.VideoID, next time.Time) {
 	due = c.index.ids(func(e *entry) bool {
-		at := model.Video{PublishAt: e.PublishAt, Previous: e.Previous}.NextTime()
+		at := model.Video{PublishAt: e.PublishAt, Previous: e.Previous, Kept: e.Kept}.NextTime()
 		if at.After(now) && (next.IsZero() || at.Before(next)) {
 			next = at
 		}

@@ -43,12 +43,18 @@ func (c *Catalog) Text(ctx context.Context, video model.VideoID, revision string
 	return text, fault.Wrap(op, err)
 }
 
-// KeepTexts deletes all texts of a video but these revisions.
+// KeepTexts deletes all texts of a video but these revisions, and those of its earlier files.
 func (c *Catalog) KeepTexts(ctx context.Context, video model.VideoID, revisions ...string) error {
 	const op = "origin/catalog.KeepTexts"
+	earlier, err := c.earlierRevisions(ctx, video)
+	if err != nil {
+		return fault.Wrap(op, err)
+	}
+	revisions = slices.Concat(revisions, earlier)
+
 	prefix := textKey(video, "")
 	var old [][]byte
-	err := c.texts.Scan(prefix, nil, func(key, _ []byte) (bool, error) {
+	err = c.texts.Scan(prefix, nil, func(key, _ []byte) (bool, error) {
 		if !slices.Contains(revisions, string(key[len(prefix):])) {
 			old = append(old, bytes.Clone(key))
 		}

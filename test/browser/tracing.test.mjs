@@ -99,3 +99,23 @@ test('a creator uploads with tracing, reads who has leaked it, and takes the pas
   await viewer.watch.awaitState('revoked');
   assert.equal(await viewer.page.locator('#viewer').getAttribute('data-text'), '');
 });
+
+test('the creator is warned before the file changes, and keeps it for tracing', { timeout: 600_000 }, async () => {
+  await page.reload();
+  await studio.upload(other, 'Replace the file');
+  const question = page.getByRole('alertdialog');
+  const keep = question.getByLabel('Keep the old file for tracing');
+  assert.ok(await keep.isChecked());
+  await keep.uncheck();
+  await see('After a day, copies of the old file cannot be traced.');
+  await keep.check();
+  await studio.review('tracing-replace', question);
+  await question.getByRole('button', { name: 'Replace the file' }).click();
+
+  const release = page.getByRole('button', { name: 'Stop keeping it' });
+  await release.waitFor({ timeout: 120_000 });
+  await studio.review('tracing-kept', release);
+  await release.click();
+  await question.getByRole('button', { name: 'Stop keeping it' }).click();
+  await page.getByRole('button', { name: 'Keep it for tracing' }).waitFor();
+});

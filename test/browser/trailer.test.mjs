@@ -114,6 +114,22 @@ step('the recording of a show is trimmed in the playing video', async (t) => {
   await reads('The video is now 0:14 long.', transcoding);
 });
 
+step('a second trim is undone', async () => {
+  await studio.press('Choose the part to keep');
+  await section('Trim').getByLabel('End', { exact: true }).fill('0:02');
+  await studio.press('Trim the video');
+  await reads('Keep 0:02 of 0:14?');
+  await guide.press(page, 'Trim');
+  await reads('The video is now 0:02 long.', transcoding);
+
+  await reads('Earlier file 3 (0:14)');
+  await guide.press(page, 'Undo the last change');
+  const question = page.getByRole('alertdialog');
+  await studio.review('undo', question);
+  await guide.press(question, 'Bring it back');
+  await reads('The video is now 0:14 long.');
+});
+
 step('the owner downloads it', async () => {
   await guide.see(page, 'The file');
   const [download] = await Promise.all([page.waitForEvent('download'), guide.press(page, 'Download')]);

@@ -64,6 +64,17 @@ func (p *Prompt) Ask(ctx context.Context, statements ...string) error {
 	return fault.New("internal/cli/kit.ask", fault.Conflict, "not confirmed, so nothing was changed")
 }
 
+// Warn is Ask for lines that scripts should get too, on standard error. Without lines it asks nothing.
+func (p *Prompt) Warn(ctx context.Context, statements ...string) error {
+	if p.IsWanted() && len(statements) > 0 {
+		return p.Ask(ctx, statements...)
+	}
+	for _, line := range statements {
+		fmt.Fprintln(p.Err(), Printable(line))
+	}
+	return nil
+}
+
 // Agrees asks for yes or no. Call it only if IsWanted.
 func (p *Prompt) Agrees(ctx context.Context, question string) (bool, error) {
 	fmt.Fprintf(p.Err(), "%s [y/N] ", Printable(question))

@@ -59,6 +59,18 @@ func Seconds(text string) (float64, bool) {
 	return s.seconds, ok && s.form != timecode && s.form != impossible && !math.IsInf(s.seconds, 0)
 }
 
+// Ambiguous reports whether a time such as 1.30 or 1,30 may mean minutes and seconds, although Seconds reads it as a
+// fraction. It then returns a clear spelling of each meaning: 1:30 and 1.3s. Nobody writes 1:50 as 1.5.
+func Ambiguous(text string) (asMinutes, asSeconds string, is bool) {
+	s, ok := parseTime(strings.TrimSpace(text))
+	if !ok || s.form != dotted || s.seconds == 0 {
+		return "", "", false
+	}
+
+	asMinutes = strings.Replace(strings.Map(toASCII, s.text), ".", ":", 1)
+	return asMinutes, strconv.FormatFloat(s.seconds, 'f', -1, 64) + "s", true
+}
+
 // parseTime reads a text that is nothing but a time.
 func parseTime(text string) (stamp, bool) {
 	if !wholePlainTime.MatchString(text) && !wholeNumber.MatchString(text) {
@@ -186,6 +198,9 @@ func (r *reader) resolveDots() {
 	}
 	r.changed(example.line, "times such as %s were read as minutes and seconds (%s)", example.start.text, Clock(example.start.seconds))
 }
+
+// RoundedClock is Clock in whole seconds.
+func RoundedClock(seconds float64) string { return Clock(math.Round(seconds)) }
 
 // Clock writes seconds as 1:30 or 1:02:03.5, which Read understands.
 func Clock(seconds float64) string {

@@ -9,9 +9,9 @@ import (
 // The data formats of this release. One number covers everything that nodes store: 1 is that of the first
 // release. A new format of a row or a file takes the number of the data format that introduces it.
 const (
-	Reads             = 5 // the newest that it can read
+	Reads             = 6 // the newest that it can read
 	Writes            = 2 // from its first start
-	WritesAfterCommit = 5 // once its rollout is committed, or at once without node.staged_upgrades
+	WritesAfterCommit = 6 // once its rollout is committed, or at once without node.staged_upgrades
 )
 
 // Shows is the format of the rows of shows, including those of their videos.
@@ -29,6 +29,10 @@ const ShowSettings = 5
 
 // Tracing is the format of a traced video. An older origin would hand out the secrets of its key windows as their keys.
 const Tracing = 5
+
+// KeptFiles is the format of a video that keeps an earlier file for tracing, and of a replacement that is to keep one.
+// An older origin would delete that file after a day.
+const KeptFiles = 6
 
 // hold belongs to the process, so that no database or file can be opened without it.
 var hold atomic.Int64

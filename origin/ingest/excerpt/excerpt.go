@@ -33,7 +33,7 @@ type Catalog interface {
 // Videos changes videos; *video.Videos implements it.
 type Videos interface {
 	Create(ctx context.Context, v model.Video) (model.Video, error)
-	Replace(ctx context.Context, id model.VideoID) (model.Video, error)
+	Replace(ctx context.Context, id model.VideoID, keepPrevious bool) (model.Video, error)
 	SupplyFrom(ctx context.Context, id model.VideoID, from model.Supply) (model.Video, error)
 	AddCaptions(ctx context.Context, id model.VideoID, c model.Caption) (model.Video, error)
 }
@@ -75,8 +75,14 @@ type Range struct {
 	To   *float64 `json:"to_seconds"` // nil for the end
 }
 
+// OldFile says what becomes of the file that a trim replaces. With both fields, it is stored only for tracing.
+type OldFile struct {
+	Drop bool `json:"drop_previous"` // its viewers cannot finish it
+	Keep bool `json:"keep_previous"` // for tracing
+}
+
 // Trim starts to cut a video down to a range. It returns the record that prepares the new file.
-func (s *Service) Trim(ctx context.Context, v model.Video, r Range, dropPrevious bool) (model.Video, error) {
+func (s *Service) Trim(ctx context.Context, v model.Video, r Range, old OldFile) (model.Video, error) {
 	const op = "origin/ingest/excerpt.Trim"
 	e, err := s.Check(ctx, v, r)
 	if err != nil {
@@ -92,11 +98,11 @@ func (s *Service) Trim(ctx context.Context, v model.Video, r Range, dropPrevious
 			return v, fault.New(op, fault.Conflict, "the video is getting a new file: trim it when that is ready")
 		}
 	}
-	next, err := s.Videos.Replace(ctx, v.ID)
+	next, err := s.Videos.Replace(ctx, v.ID, old.Keep)
 	if err != nil {
 		return v, err
 	}
-	e.DropPrevious = dropPrevious
+	e.DropPrevious = old.Drop
 	return s.Videos.SupplyFrom(ctx, next.ID, model.Supply{Excerpt: &e})
 }
 

@@ -69,10 +69,7 @@ func (p *Pipeline) Share(ctx context.Context, from, to model.VideoID) error {
 
 // Forget removes contents that a video had before its file was replaced.
 func (p *Pipeline) Forget(ctx context.Context, v model.Video, roots []string) error {
-	keep := []string{v.Manifest.Root}
-	for _, c := range v.Previous {
-		keep = append(keep, c.Root)
-	}
+	keep := append(v.EarlierRoots(), v.Manifest.Root)
 	if v.Poster != nil {
 		keep = append(keep, v.Poster.CID)
 	}

@@ -2,6 +2,7 @@ package pipeline
 
 import (
 	"context"
+	"crypto/sha256"
 	"fmt"
 	"io"
 
@@ -39,5 +40,12 @@ func (p *Pipeline) Download(ctx context.Context, v model.Video) (Download, error
 	if err != nil {
 		return Download{}, fault.Wrap(op, err)
 	}
-	return Download{Reader: file, Size: file.Size(), Tag: fmt.Sprintf("%s-mp4-%d", v.Manifest.Root, remux.Version)}, nil
+
+	tag := fmt.Sprintf("%s-mp4-%d", v.Manifest.Root, remux.Version)
+	if chapters := v.ChaptersShown(); len(chapters) > 0 {
+		file.SetChapters(chapters)
+		sum := sha256.Sum256(fmt.Appendf(nil, "%#v", chapters))
+		tag += fmt.Sprintf("-%x", sum[:8])
+	}
+	return Download{Reader: file, Size: file.Size(), Tag: tag}, nil
 }

@@ -64,6 +64,7 @@ type Store interface {
 type Keys interface {
 	pack.Keys
 	Drop(ctx context.Context, video model.VideoID) error
+	Copy(ctx context.Context, video model.VideoID, from, to, count int) error
 	Have(ctx context.Context, video model.VideoID, windows int) (bool, error)
 }
 
@@ -212,6 +213,23 @@ func (p *Pipeline) Pack(ctx context.Context, v model.Video, progress func(done, 
 	return p.packRest(ctx, packer, v, pack.Job{Video: of.Video, Cut: of.Cut, FirstWindow: of.FirstWindow, Plan: *v.Plan, Poster: poster,
 		Sprites: encode.Sprites(*v.Plan, p.chunks(v.ID), model.VariantA), SpritesB: encode.Sprites(*v.Plan, p.chunks(v.ID), model.VariantB),
 		Captions: captions, Progress: progress})
+}
+
+// Restore packages an earlier file as the next file of its video. Its segments are not touched.
+func (p *Pipeline) Restore(ctx context.Context, old *model.Manifest, as model.Replaces) (*model.Manifest, error) {
+	defer p.removeLate(ctx, as.Video)
+	have, err := p.Keys.Have(ctx, as.Video, old.KeyWindows)
+	if err != nil {
+		return nil, err
+	}
+	if !have {
+		return nil, fault.New("origin/ingest/pipeline.Restore", fault.Conflict, "this origin has no content keys for that file")
+	}
+
+	if err := p.Keys.Copy(ctx, as.Video, old.FirstWindow, as.FirstWindow, old.KeyWindows-old.FirstWindow); err != nil {
+		return nil, err
+	}
+	return pack.Packer{Blobs: content{p.Store, as.Video}, Keys: p.Keys}.Renumber(ctx, old, as)
 }
 
 // BlobsOf returns the store for the blobs of one video.

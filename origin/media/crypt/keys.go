@@ -94,6 +94,42 @@ func (k *Keys) make(t *kv.Txn, video model.VideoID, first, after int) error {
 	return nil
 }
 
+// Copy gives the windows from to on the keys of count windows that begin with from, durably. It replaces the keys that
+// they have, so no file may use them. Windows in between get keys of their own.
+func (k *Keys) Copy(ctx context.Context, video model.VideoID, from, to, count int) error {
+	const op = "origin/media/crypt.Copy"
+	if err := k.Make(ctx, video, to+count); err != nil {
+		return err
+	}
+
+	sources := make([]Window, count)
+	for i := range sources {
+		sources[i] = Window{video, from + i}
+	}
+	for some := range slices.Chunk(sources, together) {
+		found, err := k.Read(ctx, some)
+		if err != nil {
+			return err
+		}
+		err = k.bucket.Update(func(t *kv.Txn) error {
+			for i, source := range found {
+				if source.Err != nil {
+					return source.Err
+				}
+				id := row(video, some[i].Number-from+to)
+				if err := t.Put(k.bucket, id, k.wrap.Seal(source.Key[:], string(id))); err != nil {
+					return err
+				}
+			}
+			return nil
+		})
+		if err != nil {
+			return fault.Wrap(op, err)
+		}
+	}
+	return nil
+}
+
 // Key returns the content key of a window. It is NotFound if there is none, Corrupt if the row is damaged or the master key is
 // wrong.
 func (k *Keys) Key(ctx context.Context, video model.VideoID, window int) ([KeyBytes]byte, error) {

@@ -24,7 +24,7 @@ const threads = "4"
 func (p *Prober) list(ctx context.Context, path string) (report, error) {
 	out := &sandbox.Buffer{Limit: maxReport}
 	args := append([]string{"-v", "warning", "-hide_banner", "-format_whitelist", container.Demuxers()}, Flags()...)
-	args = append(args, "-probesize", probeBytes, "-analyzeduration", probeTime, "-show_streams",
+	args = append(args, "-probesize", probeBytes, "-analyzeduration", probeTime, "-show_streams", "-show_chapters",
 		"-show_entries", "format=format_name,start_time,duration:format_tags=comment", "-of", "json", sandbox.SourcePath)
 	err := p.runner.Run(ctx, sandbox.Job{Tool: sandbox.FFprobe, Args: args, Source: path, Stdout: out, Limits: sandbox.Limits{Wall: p.cfg.Wall}})
 	if out.Over {

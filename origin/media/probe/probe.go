@@ -153,6 +153,7 @@ func (p *Prober) inspect(ctx context.Context, path string) (finding, error) {
 	}
 	found, err := p.chooseTracks(rep, able)
 	found.src.SizeBytes = info.Size()
+	found.src.Chapters = rep.chapters()
 	if err != nil && found.src.Demuxer == "" {
 		return found, otherFileType(path, err)
 	}

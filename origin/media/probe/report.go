@@ -11,8 +11,9 @@ import (
 
 // report is the part of ffprobe's report that we use.
 type report struct {
-	Streams []stream
-	Format  struct {
+	Streams  []stream
+	Chapters []chapter
+	Format   struct {
 		Name     string `json:"format_name"`
 		Start    string `json:"start_time"`
 		Duration string

@@ -126,7 +126,7 @@ func (p *Prober) tryDecodeAudio(ctx context.Context, path string, f *finding) er
 // trial counts packets and decoded frames, by the index of their track in the file.
 type trial struct {
 	packets, frames map[int]int
-	keys            int // key frames
+	keys            int // key frames that are shown
 	encrypted       bool
 	lines           int
 }
@@ -159,7 +159,8 @@ func (t *trial) take(line []byte) bool {
 	switch string(f[0]) {
 	case "packet":
 		t.packets[index]++
-		if len(f) > 2 && bytes.HasPrefix(f[2], []byte("K")) {
+		// A key frame outside the edit list of an MP4 is decoded, but its picture is discarded.
+		if len(f) > 2 && bytes.HasPrefix(f[2], []byte("K")) && !bytes.Contains(f[2], []byte("D")) {
 			t.keys++
 		}
 		t.encrypted = t.encrypted || bytes.Contains(line, []byte("Encryption info"))

@@ -37,6 +37,7 @@ type File struct {
 	manifest *model.Manifest
 	from, to time.Duration
 	tracks   []*track // the picture first
+	userData pieces   // of the movie
 
 	header    []byte
 	chunks    []chunk
@@ -249,7 +250,7 @@ func (f *File) finishIndex() error {
 	if err := f.indexUpTo(len(f.chunks)); err != nil {
 		return err
 	}
-	moov := movie(f.tracks, f.from, f.to)
+	moov := movie(f.tracks, f.from, f.to, f.userData)
 	spare := f.size - f.indexAt - moov.size()
 	if spare < boxHeader {
 		return fault.New(op, fault.Corrupt, "video %s has more frames than its manifest says", f.manifest.Video)

@@ -35,7 +35,7 @@ func editOf(picture *track, from, to time.Duration) edit {
 }
 
 // movie returns the box moov for tracks that know all their segments.
-func movie(tracks []*track, from, to time.Duration) pieces {
+func movie(tracks []*track, from, to time.Duration, userData pieces) pieces {
 	e := editOf(tracks[0], from, to)
 	nextTrack := uint32(len(tracks) + 1)
 	boxes := []pieces{box("mvhd",
@@ -45,7 +45,7 @@ func movie(tracks []*track, from, to time.Duration) pieces {
 		edits := box("edts", box("elst", fields(version1, uint32(1), e.length, start, normalRate)))
 		boxes = append(boxes, box("trak", t.header(i, e), edits, t.media(), t.userData()))
 	}
-	return box("moov", boxes...)
+	return box("moov", append(boxes, userData)...)
 }
 
 // header returns the box tkhd of the track at an index.

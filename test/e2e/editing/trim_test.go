@@ -1,6 +1,7 @@
 package editing
 
 import (
+	"context"
 	"fmt"
 	"net/http"
 	"strings"
@@ -11,6 +12,7 @@ import (
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/marked"
 	"github.com/streamgate/streamgate/test/harness/netlab"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 const subtitles = `1
@@ -128,6 +130,23 @@ func TestARecordingIsDownloadedAndTrimmed(t *testing.T) {
 	whole := s.download(id)
 	s.video("trim", id, "--from", "2.4", "--to", "10.6", "--wait")
 	film.CheckPart(t, s.playlist(id), whole, 60, 265)
+
+	s.video("undo", id)
+	film.CheckPart(t, s.playlist(id), whole, 0, len(marked.Frames(t, whole)))
+	s.says("undo "+id+" --file 1", "the show as it was sent")
+	wait.Eventually(t, "the edge plays the show as it was sent", func(ctx context.Context) error {
+		session, err := s.Open(t, s.Edges[0], "", id)
+		if err != nil {
+			return err
+		}
+		if err := s.Served(ctx, session.URL(model.ShowSource+"/index.m3u8")); err != nil {
+			return err
+		}
+		if frames := marked.Frames(t, session.HLS); len(frames) < 299 {
+			t.Errorf("it has %d frames", len(frames))
+		}
+		return nil
+	})
 	s.leavesNoClearFile()
 }
 
@@ -142,6 +161,11 @@ func TestATrimmedVideoGetsAV1Again(t *testing.T) {
 	film.Check(t, session.HLSAV1, 113, 270)
 	film.Check(t, session.HLS, 113, 270)
 	film.Check(t, s.download(id), 113, 270)
+
+	s.video("undo", id)
+	s.playlist(id)
+	session, _ = s.PlayAV1(t, s.Edges[0], "", id)
+	film.Check(t, session.HLSAV1, 0, 300)
 	s.leavesNoClearFile()
 }
 

@@ -1,12 +1,14 @@
 package upgrade
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"net/http"
 	"testing"
 
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 func TestAnOlderEdgeDoesNotServeATracedVideo(t *testing.T) {
@@ -84,4 +86,36 @@ func (s *site) checkSameVariant(t *testing.T, origin build, session harness.Sess
 	if keys[0] != keys[1] {
 		t.Errorf("%s: the edges give one viewer different keys", origin.name)
 	}
+}
+
+func TestTheOlderReleaseContinuesAfterAnUndo(t *testing.T) {
+	if fromBefore(t, "0.5") {
+		t.Skip("releases before 0.5 have no traced videos")
+	}
+	was, now := builds(t)
+	s := start(t, was, now)
+	id := s.publishTraced(t)
+	replace := func() {
+		s.VideoCommand(t, "replace", id, harness.TinyFilm(t))
+		s.VideoCommand(t, "progress", id, "--new-file")
+	}
+	play := func(file int) {
+		t.Helper()
+		s.settle(t)
+		wait.Eventually(t, fmt.Sprint("the older edge plays file ", file), func(ctx context.Context) error {
+			session := s.AwaitSession(t, s.guest, id)
+			return errors.Join(s.Served(ctx, session.URL(fmt.Sprintf("sprites-%d/index.m3u8", file))), s.PlayFirst(ctx, session))
+		})
+	}
+	replace()
+
+	s.run(t, "origin-1", now)
+	s.VideoCommand(t, "undo", id, "--keep-previous")
+	play(3)
+
+	// Without kept files, the origin can go back.
+	s.VideoCommand(t, "keep-previous", id, "--file", "2", "--release")
+	s.run(t, "origin-1", was)
+	replace()
+	play(4)
 }

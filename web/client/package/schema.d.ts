@@ -2543,9 +2543,89 @@ export interface paths {
         put?: never;
         /**
          * Delete the files that a video had before its file was replaced
-         * @description Their sessions expire at once, and players continue with the current file.
+         * @description Their sessions expire at once, and players continue with the current file. Their copies cannot be traced afterwards, and the change cannot be undone. Files that are kept for tracing only lose their sessions.
          */
         post: operations["dropPreviousFiles"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/videos/{video}/earlier_files": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the earlier files of a video that are still stored, newest first
+         * @description Each says what an undo would lose, and until when it is possible.
+         */
+        get: operations["listEarlierFiles"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/videos/{video}:undo": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Bring back the file from before a trim or a replacement, with its captions and chapters
+         * @description Nothing is encoded, and the current file becomes an earlier one. Repeating a request that names its file changes nothing. Repeating one that does not fails with 409.
+         */
+        post: operations["undoFileChange"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/videos/{video}:keepFile": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Keep an earlier file for 400 days, so that its copies can be traced
+         * @description Its viewers still lose it after a day. A video can keep 5 files.
+         */
+        post: operations["keepFile"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/videos/{video}:releaseFile": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Stop keeping an earlier file for tracing
+         * @description It is deleted at once, unless its viewers may still finish it.
+         */
+        post: operations["releaseFile"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2563,7 +2643,7 @@ export interface paths {
         put?: never;
         /**
          * Cut off the beginning or the end of a video, which keeps its link and gate
-         * @description This replaces the file, and cannot be undone. Captions and chapters move along. The answer is the record that prepares the new file: follow its progress, or delete it to cancel.
+         * @description This replaces the file. Captions and chapters move along. The answer is the record that prepares the new file: follow its progress, or delete it to cancel.
          */
         post: operations["trimVideo"];
         delete?: never;
@@ -4130,6 +4210,8 @@ export interface components {
             av1?: boolean;
             /** @description Whether each wallet gets a marked copy of the new video. */
             trace?: boolean;
+            /** @description Whether the file that is replaced is kept for tracing. */
+            keep_previous?: boolean;
         };
         CreateUploadLinkRequest: {
             title: components["schemas"]["Title"];
@@ -4187,13 +4269,31 @@ export interface components {
         PublishVideoRequest: Record<string, unknown>;
         UnpublishVideoRequest: Record<string, unknown>;
         DropPreviousFilesRequest: Record<string, unknown>;
+        UndoFileChangeRequest: {
+            /** @description Number of the file to bring back. By default, the one that the last trim or replacement replaced. */
+            file?: number;
+            /** @description Required if the gate has changed since that file was replaced. An undo never changes the gate. */
+            use_current_gate?: boolean;
+            /** @description Whether the current file is kept for tracing. */
+            keep_previous?: boolean;
+        };
+        KeepFileRequest: {
+            /** @description Number of the earlier file. */
+            file: number;
+        };
+        ReleaseFileRequest: {
+            /** @description Number of the kept file. */
+            file: number;
+        };
         TrimVideoRequest: {
             /** @description The first frame is the one nearest to this time. */
             from_seconds?: number;
             /** @description The frame nearest to this time is the first that is left out. By default, the end is kept. */
             to_seconds?: number;
-            /** @description Whether the old file is deleted as soon as the new one is ready, which ends its sessions. Otherwise it stays a day. */
+            /** @description Whether the old file is deleted as soon as the new one is ready, which ends its sessions, undo and the tracing of its copies. Otherwise it stays a day. */
             drop_previous?: boolean;
+            /** @description Whether the old file is kept for tracing. With drop_previous, it then only loses its sessions. */
+            keep_previous?: boolean;
         };
         ClipVideoRequest: {
             /** @description The first frame is the one nearest to this time. */
@@ -5260,6 +5360,8 @@ export interface components {
             state?: string;
             /** @description video.ready: true if a new file has replaced the video's earlier one. */
             replaced?: boolean;
+            /** @description Whether an undo has brought that file back. */
+            undone?: boolean;
             /** @description access.granted and viewing.started: computer, phone, tablet, tv or other. */
             device?: string;
             /** @description pass.*, order.*: the collection. */
@@ -7067,6 +7169,10 @@ export interface components {
             traced?: boolean;
             /** @description Whether the player shows the viewer's short address over the picture. */
             viewer_overlay?: boolean;
+            /** @description Earlier files that are kept for tracing. */
+            kept?: components["schemas"]["KeptFile"][];
+            /** @description The next file's content keys begin here at the earliest. Set by an undo. */
+            reserved_key_windows?: number;
         };
         /** @description A part of a video. Its times are rounded to frames. */
         Excerpt: {
@@ -7131,6 +7237,8 @@ export interface components {
             cut: number;
             /** @description Number of its first content key. */
             first_key_window: number;
+            /** @description Whether the replaced file is to be kept for tracing. */
+            keep_previous?: boolean;
         };
         /** @description When a video got its current file. */
         Replaced: {
@@ -7138,6 +7246,48 @@ export interface components {
             at: string;
             /** @description What happened to captions and chapters, and what to check, in words. */
             notes?: string[];
+            /** @description Number of the earlier file that an undo brought back as the current one. */
+            restored_file?: number;
+            /**
+             * Format: date-time
+             * @description When the replaced file was deleted.
+             */
+            previous_deleted_at?: string;
+        };
+        /** @description An earlier file that is kept for tracing. */
+        KeptFile: {
+            /** @description Its number among the files of the video. */
+            file: number;
+            /** @description CID of its folder. */
+            root: string;
+            /**
+             * Format: date-time
+             * @description When it is deleted.
+             */
+            until: string;
+        };
+        /** @description An earlier file that is still stored. */
+        EarlierFile: {
+            /** @description Its number among the files of the video. */
+            file: number;
+            duration_seconds: number;
+            /** @description Whether its copies are marked. */
+            traced: boolean;
+            /** @description Whether it is kept for tracing. */
+            kept: boolean;
+            /** Format: date-time */
+            replaced_at?: string;
+            /**
+             * Format: date-time
+             * @description Until then it can be brought back, and its copies can be traced.
+             */
+            stored_until: string;
+            /** @description Whether an undo that names no file brings this one back. */
+            undo_default: boolean;
+            /** @description Whether an undo needs use_current_gate. */
+            gate_changed: boolean;
+            /** @description What an undo would lose or change, in words. */
+            undo_warnings?: string[];
         };
         /** @description A file that was replaced. */
         PreviousFile: {
@@ -7145,7 +7295,7 @@ export interface components {
             root: string;
             /**
              * Format: date-time
-             * @description When it is deleted.
+             * @description When its viewers lose it. It is then deleted, unless it is kept for tracing.
              */
             until: string;
         };
@@ -7203,6 +7353,10 @@ export interface components {
                 problem?: components["schemas"]["Problem"];
             }[];
             warnings?: components["schemas"]["Warning"][];
+        };
+        /** @description The earlier files of a video, at most 8. */
+        ListEarlierFilesResponse: {
+            files: components["schemas"]["EarlierFile"][];
         };
         /** @description Where to upload the new file. */
         ReplaceFileResponse: {
@@ -12884,7 +13038,10 @@ export interface operations {
     };
     replaceFile: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Whether the old file is kept for tracing. Otherwise its copies can be traced for a day. */
+                keep_previous?: boolean;
+            };
             header?: {
                 /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
@@ -12923,6 +13080,121 @@ export interface operations {
         requestBody?: {
             content: {
                 "application/json": components["schemas"]["DropPreviousFilesRequest"];
+            };
+        };
+        responses: {
+            /** @description A video, from its upload on. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Video"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    listEarlierFiles: {
+        parameters: {
+            query?: {
+                fields?: components["schemas"]["Fields"];
+            };
+            header?: never;
+            path: {
+                video: components["schemas"]["VideoID"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The earlier files of a video, at most 8. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ListEarlierFilesResponse"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    undoFileChange: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                video: components["schemas"]["VideoID"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["UndoFileChangeRequest"];
+            };
+        };
+        responses: {
+            /** @description A video, from its upload on. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Video"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    keepFile: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                video: components["schemas"]["VideoID"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["KeepFileRequest"];
+            };
+        };
+        responses: {
+            /** @description A video, from its upload on. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Video"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    releaseFile: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                video: components["schemas"]["VideoID"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReleaseFileRequest"];
             };
         };
         responses: {

@@ -46,6 +46,7 @@ const members = [
   'replacement',
   'replaced',
   'previous',
+  'kept',
   'show',
   'trailer',
   'trailer_of',
@@ -59,6 +60,8 @@ export interface Video extends Pick<Schemas['Video'], (typeof members)[number]> 
   poster?: Pick<Schemas['Blob'], 'cid'>;
   gate?: Gate;
 }
+
+export type EarlierFile = Schemas['EarlierFile'];
 
 /** Where the API has a video, as far as the studio reads it. */
 export const videoPath = (id: string): string =>

@@ -173,6 +173,8 @@ type EventData struct {
 	State *string `protobuf:"bytes,12,opt,name=state,proto3,oneof" json:"state,omitempty"`
 	// video.ready: true if a new file has replaced the video's earlier one.
 	Replaced *bool `protobuf:"varint,13,opt,name=replaced,proto3,oneof" json:"replaced,omitempty"`
+	// Whether an undo has brought that file back.
+	Undone *bool `protobuf:"varint,117,opt,name=undone,proto3,oneof" json:"undone,omitempty"`
 	// access.granted and viewing.started: computer, phone, tablet, tv or other.
 	Device *string `protobuf:"bytes,14,opt,name=device,proto3,oneof" json:"device,omitempty"`
 	// pass.*, order.*: the collection.
@@ -322,6 +324,13 @@ func (x *EventData) GetState() string {
 func (x *EventData) GetReplaced() bool {
 	if x != nil && x.Replaced != nil {
 		return *x.Replaced
+	}
+	return false
+}
+
+func (x *EventData) GetUndone() bool {
+	if x != nil && x.Undone != nil {
+		return *x.Undone
 	}
 	return false
 }
@@ -842,7 +851,7 @@ const file_streamgate_api_v1_event_proto_rawDesc = "" +
 	"\a_walletB\t\n" +
 	"\a_regionB\a\n" +
 	"\x05_nodeB\a\n" +
-	"\x05_data\"\x9c\n" +
+	"\x05_data\"\xc4\n" +
 	"\n" +
 	"\tEventData\x12\x17\n" +
 	"\x04rule\x18\x01 \x01(\tH\x00R\x04rule\x88\x01\x01\x12\x1f\n" +
@@ -863,23 +872,24 @@ const file_streamgate_api_v1_event_proto_rawDesc = "" +
 	"R\aseconds\x88\x01\x01\x12\x19\n" +
 	"\x05state\x18\f \x01(\tH\vR\x05state\x88\x01\x01\x12\x1f\n" +
 	"\breplaced\x18\r \x01(\bH\fR\breplaced\x88\x01\x01\x12\x1b\n" +
-	"\x06device\x18\x0e \x01(\tH\rR\x06device\x88\x01\x01\x12.\n" +
+	"\x06undone\x18u \x01(\bH\rR\x06undone\x88\x01\x01\x12\x1b\n" +
+	"\x06device\x18\x0e \x01(\tH\x0eR\x06device\x88\x01\x01\x12.\n" +
 	"\bcontract\x18\x0f \x01(\tB\r\x8a\xe7\x18\t\n" +
-	"\aAddressH\x0eR\bcontract\x88\x01\x01\x12\x1e\n" +
-	"\btoken_id\x18\x10 \x01(\tH\x0fR\atokenId\x88\x01\x01\x12\x1e\n" +
-	"\border_id\x18\x11 \x01(\tH\x10R\aorderId\x88\x01\x01\x12\x17\n" +
-	"\x04step\x18\x12 \x01(\tH\x11R\x04step\x88\x01\x01\x12&\n" +
+	"\aAddressH\x0fR\bcontract\x88\x01\x01\x12\x1e\n" +
+	"\btoken_id\x18\x10 \x01(\tH\x10R\atokenId\x88\x01\x01\x12\x1e\n" +
+	"\border_id\x18\x11 \x01(\tH\x11R\aorderId\x88\x01\x01\x12\x17\n" +
+	"\x04step\x18\x12 \x01(\tH\x12R\x04step\x88\x01\x01\x12&\n" +
 	"\x04sale\x18\x13 \x01(\tB\r\x8a\xe7\x18\t\n" +
-	"\aAddressH\x12R\x04sale\x88\x01\x01\x12\x1d\n" +
-	"\awaiting\x18\x14 \x01(\bH\x13R\awaiting\x88\x01\x01\x12\x17\n" +
-	"\x04idle\x18\x15 \x01(\bH\x14R\x04idle\x88\x01\x01\x12=\n" +
-	"\btransfer\x18\x16 \x01(\v2\x1c.streamgate.api.v1.TokenLossH\x15R\btransfer\x88\x01\x01\x12\x1d\n" +
-	"\apending\x18\x17 \x01(\bH\x16R\apending\x88\x01\x01\x12\x1b\n" +
-	"\x06amount\x18\x18 \x01(\tH\x17R\x06amount\x88\x01\x01\x12>\n" +
+	"\aAddressH\x13R\x04sale\x88\x01\x01\x12\x1d\n" +
+	"\awaiting\x18\x14 \x01(\bH\x14R\awaiting\x88\x01\x01\x12\x17\n" +
+	"\x04idle\x18\x15 \x01(\bH\x15R\x04idle\x88\x01\x01\x12=\n" +
+	"\btransfer\x18\x16 \x01(\v2\x1c.streamgate.api.v1.TokenLossH\x16R\btransfer\x88\x01\x01\x12\x1d\n" +
+	"\apending\x18\x17 \x01(\bH\x17R\apending\x88\x01\x01\x12\x1b\n" +
+	"\x06amount\x18\x18 \x01(\tH\x18R\x06amount\x88\x01\x01\x12>\n" +
 	"\n" +
-	"paid_until\x18\x19 \x01(\v2\x1a.google.protobuf.TimestampH\x18R\tpaidUntil\x88\x01\x01\x12\x17\n" +
-	"\x04test\x18\x1a \x01(\bH\x19R\x04test\x88\x01\x01\x12\x19\n" +
-	"\x05check\x18\x1b \x01(\tH\x1aR\x05check\x88\x01\x01B\a\n" +
+	"paid_until\x18\x19 \x01(\v2\x1a.google.protobuf.TimestampH\x19R\tpaidUntil\x88\x01\x01\x12\x17\n" +
+	"\x04test\x18\x1a \x01(\bH\x1aR\x04test\x88\x01\x01\x12\x19\n" +
+	"\x05check\x18\x1b \x01(\tH\x1bR\x05check\x88\x01\x01B\a\n" +
 	"\x05_ruleB\v\n" +
 	"\t_sentenceB\v\n" +
 	"\t_chain_idB\x0f\n" +
@@ -897,6 +907,7 @@ const file_streamgate_api_v1_event_proto_rawDesc = "" +
 	"\b_secondsB\b\n" +
 	"\x06_stateB\v\n" +
 	"\t_replacedB\t\n" +
+	"\a_undoneB\t\n" +
 	"\a_deviceB\v\n" +
 	"\t_contractB\v\n" +
 	"\t_token_idB\v\n" +

@@ -165,7 +165,9 @@ type FetchUploadRequest struct {
 	// Whether the new video also gets AV1. The default is origin.av1.
 	Av1 *bool `protobuf:"varint,7,opt,name=av1,proto3,oneof" json:"av1,omitempty"`
 	// Whether each wallet gets a marked copy of the new video.
-	Trace         *bool `protobuf:"varint,8,opt,name=trace,proto3,oneof" json:"trace,omitempty"`
+	Trace *bool `protobuf:"varint,8,opt,name=trace,proto3,oneof" json:"trace,omitempty"`
+	// Whether the file that is replaced is kept for tracing.
+	KeepPrevious  bool `protobuf:"varint,9,opt,name=keep_previous,json=keepPrevious,proto3" json:"keep_previous,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -252,6 +254,13 @@ func (x *FetchUploadRequest) GetAv1() bool {
 func (x *FetchUploadRequest) GetTrace() bool {
 	if x != nil && x.Trace != nil {
 		return *x.Trace
+	}
+	return false
+}
+
+func (x *FetchUploadRequest) GetKeepPrevious() bool {
+	if x != nil {
+		return x.KeepPrevious
 	}
 	return false
 }
@@ -767,7 +776,7 @@ const file_streamgate_api_v1_upload_proto_rawDesc = "" +
 	"\x04name\x18\x01 \x01(\tB\x13\x8a\xe7\x18\x0fb\r\"MP4 and MOV\"R\x04name\x12\x18\n" +
 	"\aendings\x18\x02 \x03(\tR\aendings\x12\x19\n" +
 	"\x05sound\x18\x03 \x01(\bH\x00R\x05sound\x88\x01\x01B\b\n" +
-	"\x06_sound\"\xd5\x02\n" +
+	"\x06_sound\"\xfa\x02\n" +
 	"\x12FetchUploadRequest\x12\x16\n" +
 	"\x03url\x18\x01 \x01(\tB\x04\xe2A\x01\x02R\x03url\x12\x19\n" +
 	"\x05video\x18\x02 \x01(\tH\x00R\x05video\x88\x01\x01\x12&\n" +
@@ -777,7 +786,8 @@ const file_streamgate_api_v1_upload_proto_rawDesc = "" +
 	"\x04gate\x18\x05 \x01(\v2\x17.streamgate.api.v1.GateR\x04gate\x12\x1b\n" +
 	"\x06listed\x18\x06 \x01(\bH\x03R\x06listed\x88\x01\x01\x12\x15\n" +
 	"\x03av1\x18\a \x01(\bH\x04R\x03av1\x88\x01\x01\x12\x19\n" +
-	"\x05trace\x18\b \x01(\bH\x05R\x05trace\x88\x01\x01B\b\n" +
+	"\x05trace\x18\b \x01(\bH\x05R\x05trace\x88\x01\x01\x12#\n" +
+	"\rkeep_previous\x18\t \x01(\bR\fkeepPreviousB\b\n" +
 	"\x06_videoB\x0f\n" +
 	"\r_audio_tracksB\b\n" +
 	"\x06_titleB\t\n" +

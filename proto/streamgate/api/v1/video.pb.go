@@ -116,8 +116,12 @@ type Video struct {
 	Traced *bool `protobuf:"varint,5002,opt,name=traced,proto3,oneof" json:"traced,omitempty"`
 	// Whether the player shows the viewer's short address over the picture.
 	ViewerOverlay *bool `protobuf:"varint,5003,opt,name=viewer_overlay,json=viewerOverlay,proto3,oneof" json:"viewer_overlay,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	// Earlier files that are kept for tracing.
+	Kept []*KeptFile `protobuf:"bytes,50,rep,name=kept,proto3" json:"kept,omitempty"`
+	// The next file's content keys begin here at the earliest. Set by an undo.
+	ReservedKeyWindows *int32 `protobuf:"varint,51,opt,name=reserved_key_windows,json=reservedKeyWindows,proto3,oneof" json:"reserved_key_windows,omitempty"`
+	unknownFields      protoimpl.UnknownFields
+	sizeCache          protoimpl.SizeCache
 }
 
 func (x *Video) Reset() {
@@ -484,6 +488,20 @@ func (x *Video) GetViewerOverlay() bool {
 		return *x.ViewerOverlay
 	}
 	return false
+}
+
+func (x *Video) GetKept() []*KeptFile {
+	if x != nil {
+		return x.Kept
+	}
+	return nil
+}
+
+func (x *Video) GetReservedKeyWindows() int32 {
+	if x != nil && x.ReservedKeyWindows != nil {
+		return *x.ReservedKeyWindows
+	}
+	return 0
 }
 
 // A part of a video. Its times are rounded to frames.
@@ -875,8 +893,10 @@ type Replaces struct {
 	Cut int32 `protobuf:"varint,2,opt,name=cut,proto3" json:"cut,omitempty"`
 	// Number of its first content key.
 	FirstKeyWindow int32 `protobuf:"varint,3,opt,name=first_key_window,json=firstKeyWindow,proto3" json:"first_key_window,omitempty"`
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// Whether the replaced file is to be kept for tracing.
+	KeepPrevious  *bool `protobuf:"varint,4,opt,name=keep_previous,json=keepPrevious,proto3,oneof" json:"keep_previous,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Replaces) Reset() {
@@ -930,14 +950,25 @@ func (x *Replaces) GetFirstKeyWindow() int32 {
 	return 0
 }
 
+func (x *Replaces) GetKeepPrevious() bool {
+	if x != nil && x.KeepPrevious != nil {
+		return *x.KeepPrevious
+	}
+	return false
+}
+
 // When a video got its current file.
 type Replaced struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	At    *timestamppb.Timestamp `protobuf:"bytes,1,opt,name=at,proto3" json:"at,omitempty"`
 	// What happened to captions and chapters, and what to check, in words.
-	Notes         []string `protobuf:"bytes,2,rep,name=notes,proto3" json:"notes,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Notes []string `protobuf:"bytes,2,rep,name=notes,proto3" json:"notes,omitempty"`
+	// Number of the earlier file that an undo brought back as the current one.
+	RestoredFile *int32 `protobuf:"varint,3,opt,name=restored_file,json=restoredFile,proto3,oneof" json:"restored_file,omitempty"`
+	// When the replaced file was deleted.
+	PreviousDeletedAt *timestamppb.Timestamp `protobuf:"bytes,4,opt,name=previous_deleted_at,json=previousDeletedAt,proto3,oneof" json:"previous_deleted_at,omitempty"`
+	unknownFields     protoimpl.UnknownFields
+	sizeCache         protoimpl.SizeCache
 }
 
 func (x *Replaced) Reset() {
@@ -984,12 +1015,206 @@ func (x *Replaced) GetNotes() []string {
 	return nil
 }
 
+func (x *Replaced) GetRestoredFile() int32 {
+	if x != nil && x.RestoredFile != nil {
+		return *x.RestoredFile
+	}
+	return 0
+}
+
+func (x *Replaced) GetPreviousDeletedAt() *timestamppb.Timestamp {
+	if x != nil {
+		return x.PreviousDeletedAt
+	}
+	return nil
+}
+
+// An earlier file that is kept for tracing.
+type KeptFile struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Its number among the files of the video.
+	File int32 `protobuf:"varint,1,opt,name=file,proto3" json:"file,omitempty"`
+	// CID of its folder.
+	Root string `protobuf:"bytes,2,opt,name=root,proto3" json:"root,omitempty"`
+	// When it is deleted.
+	Until         *timestamppb.Timestamp `protobuf:"bytes,3,opt,name=until,proto3" json:"until,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *KeptFile) Reset() {
+	*x = KeptFile{}
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[8]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *KeptFile) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*KeptFile) ProtoMessage() {}
+
+func (x *KeptFile) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[8]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use KeptFile.ProtoReflect.Descriptor instead.
+func (*KeptFile) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{8}
+}
+
+func (x *KeptFile) GetFile() int32 {
+	if x != nil {
+		return x.File
+	}
+	return 0
+}
+
+func (x *KeptFile) GetRoot() string {
+	if x != nil {
+		return x.Root
+	}
+	return ""
+}
+
+func (x *KeptFile) GetUntil() *timestamppb.Timestamp {
+	if x != nil {
+		return x.Until
+	}
+	return nil
+}
+
+// An earlier file that is still stored.
+type EarlierFile struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Its number among the files of the video.
+	File            int32   `protobuf:"varint,1,opt,name=file,proto3" json:"file,omitempty"`
+	DurationSeconds float64 `protobuf:"fixed64,2,opt,name=duration_seconds,json=durationSeconds,proto3" json:"duration_seconds,omitempty"`
+	// Whether its copies are marked.
+	Traced bool `protobuf:"varint,3,opt,name=traced,proto3" json:"traced,omitempty"`
+	// Whether it is kept for tracing.
+	Kept       bool                   `protobuf:"varint,4,opt,name=kept,proto3" json:"kept,omitempty"`
+	ReplacedAt *timestamppb.Timestamp `protobuf:"bytes,5,opt,name=replaced_at,json=replacedAt,proto3,oneof" json:"replaced_at,omitempty"`
+	// Until then it can be brought back, and its copies can be traced.
+	StoredUntil *timestamppb.Timestamp `protobuf:"bytes,6,opt,name=stored_until,json=storedUntil,proto3" json:"stored_until,omitempty"`
+	// Whether an undo that names no file brings this one back.
+	UndoDefault bool `protobuf:"varint,7,opt,name=undo_default,json=undoDefault,proto3" json:"undo_default,omitempty"`
+	// Whether an undo needs use_current_gate.
+	GateChanged bool `protobuf:"varint,8,opt,name=gate_changed,json=gateChanged,proto3" json:"gate_changed,omitempty"`
+	// What an undo would lose or change, in words.
+	UndoWarnings  []string `protobuf:"bytes,9,rep,name=undo_warnings,json=undoWarnings,proto3" json:"undo_warnings,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *EarlierFile) Reset() {
+	*x = EarlierFile{}
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[9]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *EarlierFile) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*EarlierFile) ProtoMessage() {}
+
+func (x *EarlierFile) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[9]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use EarlierFile.ProtoReflect.Descriptor instead.
+func (*EarlierFile) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{9}
+}
+
+func (x *EarlierFile) GetFile() int32 {
+	if x != nil {
+		return x.File
+	}
+	return 0
+}
+
+func (x *EarlierFile) GetDurationSeconds() float64 {
+	if x != nil {
+		return x.DurationSeconds
+	}
+	return 0
+}
+
+func (x *EarlierFile) GetTraced() bool {
+	if x != nil {
+		return x.Traced
+	}
+	return false
+}
+
+func (x *EarlierFile) GetKept() bool {
+	if x != nil {
+		return x.Kept
+	}
+	return false
+}
+
+func (x *EarlierFile) GetReplacedAt() *timestamppb.Timestamp {
+	if x != nil {
+		return x.ReplacedAt
+	}
+	return nil
+}
+
+func (x *EarlierFile) GetStoredUntil() *timestamppb.Timestamp {
+	if x != nil {
+		return x.StoredUntil
+	}
+	return nil
+}
+
+func (x *EarlierFile) GetUndoDefault() bool {
+	if x != nil {
+		return x.UndoDefault
+	}
+	return false
+}
+
+func (x *EarlierFile) GetGateChanged() bool {
+	if x != nil {
+		return x.GateChanged
+	}
+	return false
+}
+
+func (x *EarlierFile) GetUndoWarnings() []string {
+	if x != nil {
+		return x.UndoWarnings
+	}
+	return nil
+}
+
 // A file that was replaced.
 type PreviousFile struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// CID of its folder.
 	Root string `protobuf:"bytes,1,opt,name=root,proto3" json:"root,omitempty"`
-	// When it is deleted.
+	// When its viewers lose it. It is then deleted, unless it is kept for tracing.
 	Until         *timestamppb.Timestamp `protobuf:"bytes,2,opt,name=until,proto3" json:"until,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -997,7 +1222,7 @@ type PreviousFile struct {
 
 func (x *PreviousFile) Reset() {
 	*x = PreviousFile{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1009,7 +1234,7 @@ func (x *PreviousFile) String() string {
 func (*PreviousFile) ProtoMessage() {}
 
 func (x *PreviousFile) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1022,7 +1247,7 @@ func (x *PreviousFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PreviousFile.ProtoReflect.Descriptor instead.
 func (*PreviousFile) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{8}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *PreviousFile) GetRoot() string {
@@ -1060,7 +1285,7 @@ type ListVideosRequest struct {
 
 func (x *ListVideosRequest) Reset() {
 	*x = ListVideosRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1072,7 +1297,7 @@ func (x *ListVideosRequest) String() string {
 func (*ListVideosRequest) ProtoMessage() {}
 
 func (x *ListVideosRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1085,7 +1310,7 @@ func (x *ListVideosRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListVideosRequest.ProtoReflect.Descriptor instead.
 func (*ListVideosRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{9}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *ListVideosRequest) GetPageSize() int32 {
@@ -1167,7 +1392,7 @@ type ListVideosResponse struct {
 
 func (x *ListVideosResponse) Reset() {
 	*x = ListVideosResponse{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[10]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1179,7 +1404,7 @@ func (x *ListVideosResponse) String() string {
 func (*ListVideosResponse) ProtoMessage() {}
 
 func (x *ListVideosResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[10]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1192,7 +1417,7 @@ func (x *ListVideosResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListVideosResponse.ProtoReflect.Descriptor instead.
 func (*ListVideosResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{10}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *ListVideosResponse) GetVideos() []*Video {
@@ -1259,7 +1484,7 @@ type CreateVideoRequest struct {
 
 func (x *CreateVideoRequest) Reset() {
 	*x = CreateVideoRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[11]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1271,7 +1496,7 @@ func (x *CreateVideoRequest) String() string {
 func (*CreateVideoRequest) ProtoMessage() {}
 
 func (x *CreateVideoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[11]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1284,7 +1509,7 @@ func (x *CreateVideoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateVideoRequest.ProtoReflect.Descriptor instead.
 func (*CreateVideoRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{11}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *CreateVideoRequest) GetTitle() string {
@@ -1428,7 +1653,7 @@ type VideoChanges struct {
 
 func (x *VideoChanges) Reset() {
 	*x = VideoChanges{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[12]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1440,7 +1665,7 @@ func (x *VideoChanges) String() string {
 func (*VideoChanges) ProtoMessage() {}
 
 func (x *VideoChanges) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[12]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1453,7 +1678,7 @@ func (x *VideoChanges) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VideoChanges.ProtoReflect.Descriptor instead.
 func (*VideoChanges) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{12}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *VideoChanges) GetTitle() string {
@@ -1568,7 +1793,7 @@ type BatchUpdateVideosRequest struct {
 
 func (x *BatchUpdateVideosRequest) Reset() {
 	*x = BatchUpdateVideosRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[13]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1580,7 +1805,7 @@ func (x *BatchUpdateVideosRequest) String() string {
 func (*BatchUpdateVideosRequest) ProtoMessage() {}
 
 func (x *BatchUpdateVideosRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[13]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1593,7 +1818,7 @@ func (x *BatchUpdateVideosRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BatchUpdateVideosRequest.ProtoReflect.Descriptor instead.
 func (*BatchUpdateVideosRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{13}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *BatchUpdateVideosRequest) GetVideos() []string {
@@ -1635,7 +1860,7 @@ type BatchUpdateVideosResponse struct {
 
 func (x *BatchUpdateVideosResponse) Reset() {
 	*x = BatchUpdateVideosResponse{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[14]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1647,7 +1872,7 @@ func (x *BatchUpdateVideosResponse) String() string {
 func (*BatchUpdateVideosResponse) ProtoMessage() {}
 
 func (x *BatchUpdateVideosResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[14]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1660,7 +1885,7 @@ func (x *BatchUpdateVideosResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BatchUpdateVideosResponse.ProtoReflect.Descriptor instead.
 func (*BatchUpdateVideosResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{14}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *BatchUpdateVideosResponse) GetResults() []*BatchUpdateVideosResponse_Result {
@@ -1687,7 +1912,7 @@ type GetVideoRequest struct {
 
 func (x *GetVideoRequest) Reset() {
 	*x = GetVideoRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[15]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1699,7 +1924,7 @@ func (x *GetVideoRequest) String() string {
 func (*GetVideoRequest) ProtoMessage() {}
 
 func (x *GetVideoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[15]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1712,7 +1937,7 @@ func (x *GetVideoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetVideoRequest.ProtoReflect.Descriptor instead.
 func (*GetVideoRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{15}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *GetVideoRequest) GetVideo() string {
@@ -1740,7 +1965,7 @@ type UpdateVideoRequest struct {
 
 func (x *UpdateVideoRequest) Reset() {
 	*x = UpdateVideoRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[16]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1752,7 +1977,7 @@ func (x *UpdateVideoRequest) String() string {
 func (*UpdateVideoRequest) ProtoMessage() {}
 
 func (x *UpdateVideoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[16]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1765,7 +1990,7 @@ func (x *UpdateVideoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UpdateVideoRequest.ProtoReflect.Descriptor instead.
 func (*UpdateVideoRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{16}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *UpdateVideoRequest) GetVideo() string {
@@ -1798,7 +2023,7 @@ type DeleteVideoRequest struct {
 
 func (x *DeleteVideoRequest) Reset() {
 	*x = DeleteVideoRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[17]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1810,7 +2035,7 @@ func (x *DeleteVideoRequest) String() string {
 func (*DeleteVideoRequest) ProtoMessage() {}
 
 func (x *DeleteVideoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[17]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1823,7 +2048,7 @@ func (x *DeleteVideoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteVideoRequest.ProtoReflect.Descriptor instead.
 func (*DeleteVideoRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{17}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *DeleteVideoRequest) GetVideo() string {
@@ -1842,7 +2067,7 @@ type PublishVideoRequest struct {
 
 func (x *PublishVideoRequest) Reset() {
 	*x = PublishVideoRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[18]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1854,7 +2079,7 @@ func (x *PublishVideoRequest) String() string {
 func (*PublishVideoRequest) ProtoMessage() {}
 
 func (x *PublishVideoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[18]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1867,7 +2092,7 @@ func (x *PublishVideoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PublishVideoRequest.ProtoReflect.Descriptor instead.
 func (*PublishVideoRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{18}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *PublishVideoRequest) GetVideo() string {
@@ -1886,7 +2111,7 @@ type UnpublishVideoRequest struct {
 
 func (x *UnpublishVideoRequest) Reset() {
 	*x = UnpublishVideoRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[19]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1898,7 +2123,7 @@ func (x *UnpublishVideoRequest) String() string {
 func (*UnpublishVideoRequest) ProtoMessage() {}
 
 func (x *UnpublishVideoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[19]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1911,7 +2136,7 @@ func (x *UnpublishVideoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnpublishVideoRequest.ProtoReflect.Descriptor instead.
 func (*UnpublishVideoRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{19}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *UnpublishVideoRequest) GetVideo() string {
@@ -1930,7 +2155,7 @@ type DropPreviousFilesRequest struct {
 
 func (x *DropPreviousFilesRequest) Reset() {
 	*x = DropPreviousFilesRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[20]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1942,7 +2167,7 @@ func (x *DropPreviousFilesRequest) String() string {
 func (*DropPreviousFilesRequest) ProtoMessage() {}
 
 func (x *DropPreviousFilesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[20]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1955,7 +2180,7 @@ func (x *DropPreviousFilesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DropPreviousFilesRequest.ProtoReflect.Descriptor instead.
 func (*DropPreviousFilesRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{20}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *DropPreviousFilesRequest) GetVideo() string {
@@ -1965,6 +2190,280 @@ func (x *DropPreviousFilesRequest) GetVideo() string {
 	return ""
 }
 
+type ListEarlierFilesRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Video         string                 `protobuf:"bytes,1,opt,name=video,proto3" json:"video,omitempty"`
+	Fields        *fieldmaskpb.FieldMask `protobuf:"bytes,2,opt,name=fields,proto3" json:"fields,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListEarlierFilesRequest) Reset() {
+	*x = ListEarlierFilesRequest{}
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[23]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListEarlierFilesRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListEarlierFilesRequest) ProtoMessage() {}
+
+func (x *ListEarlierFilesRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[23]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListEarlierFilesRequest.ProtoReflect.Descriptor instead.
+func (*ListEarlierFilesRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{23}
+}
+
+func (x *ListEarlierFilesRequest) GetVideo() string {
+	if x != nil {
+		return x.Video
+	}
+	return ""
+}
+
+func (x *ListEarlierFilesRequest) GetFields() *fieldmaskpb.FieldMask {
+	if x != nil {
+		return x.Fields
+	}
+	return nil
+}
+
+// The earlier files of a video, at most 8.
+type ListEarlierFilesResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Files         []*EarlierFile         `protobuf:"bytes,1,rep,name=files,proto3" json:"files,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListEarlierFilesResponse) Reset() {
+	*x = ListEarlierFilesResponse{}
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[24]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListEarlierFilesResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListEarlierFilesResponse) ProtoMessage() {}
+
+func (x *ListEarlierFilesResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[24]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListEarlierFilesResponse.ProtoReflect.Descriptor instead.
+func (*ListEarlierFilesResponse) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{24}
+}
+
+func (x *ListEarlierFilesResponse) GetFiles() []*EarlierFile {
+	if x != nil {
+		return x.Files
+	}
+	return nil
+}
+
+type UndoFileChangeRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Video string                 `protobuf:"bytes,1,opt,name=video,proto3" json:"video,omitempty"`
+	// Number of the file to bring back. By default, the one that the last trim or replacement replaced.
+	File int32 `protobuf:"varint,2,opt,name=file,proto3" json:"file,omitempty"`
+	// Required if the gate has changed since that file was replaced. An undo never changes the gate.
+	UseCurrentGate bool `protobuf:"varint,3,opt,name=use_current_gate,json=useCurrentGate,proto3" json:"use_current_gate,omitempty"`
+	// Whether the current file is kept for tracing.
+	KeepPrevious  bool `protobuf:"varint,4,opt,name=keep_previous,json=keepPrevious,proto3" json:"keep_previous,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *UndoFileChangeRequest) Reset() {
+	*x = UndoFileChangeRequest{}
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[25]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *UndoFileChangeRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*UndoFileChangeRequest) ProtoMessage() {}
+
+func (x *UndoFileChangeRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[25]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use UndoFileChangeRequest.ProtoReflect.Descriptor instead.
+func (*UndoFileChangeRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{25}
+}
+
+func (x *UndoFileChangeRequest) GetVideo() string {
+	if x != nil {
+		return x.Video
+	}
+	return ""
+}
+
+func (x *UndoFileChangeRequest) GetFile() int32 {
+	if x != nil {
+		return x.File
+	}
+	return 0
+}
+
+func (x *UndoFileChangeRequest) GetUseCurrentGate() bool {
+	if x != nil {
+		return x.UseCurrentGate
+	}
+	return false
+}
+
+func (x *UndoFileChangeRequest) GetKeepPrevious() bool {
+	if x != nil {
+		return x.KeepPrevious
+	}
+	return false
+}
+
+type KeepFileRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Video string                 `protobuf:"bytes,1,opt,name=video,proto3" json:"video,omitempty"`
+	// Number of the earlier file.
+	File          int32 `protobuf:"varint,2,opt,name=file,proto3" json:"file,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *KeepFileRequest) Reset() {
+	*x = KeepFileRequest{}
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[26]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *KeepFileRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*KeepFileRequest) ProtoMessage() {}
+
+func (x *KeepFileRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[26]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use KeepFileRequest.ProtoReflect.Descriptor instead.
+func (*KeepFileRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{26}
+}
+
+func (x *KeepFileRequest) GetVideo() string {
+	if x != nil {
+		return x.Video
+	}
+	return ""
+}
+
+func (x *KeepFileRequest) GetFile() int32 {
+	if x != nil {
+		return x.File
+	}
+	return 0
+}
+
+type ReleaseFileRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Video string                 `protobuf:"bytes,1,opt,name=video,proto3" json:"video,omitempty"`
+	// Number of the kept file.
+	File          int32 `protobuf:"varint,2,opt,name=file,proto3" json:"file,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReleaseFileRequest) Reset() {
+	*x = ReleaseFileRequest{}
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[27]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReleaseFileRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReleaseFileRequest) ProtoMessage() {}
+
+func (x *ReleaseFileRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[27]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReleaseFileRequest.ProtoReflect.Descriptor instead.
+func (*ReleaseFileRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{27}
+}
+
+func (x *ReleaseFileRequest) GetVideo() string {
+	if x != nil {
+		return x.Video
+	}
+	return ""
+}
+
+func (x *ReleaseFileRequest) GetFile() int32 {
+	if x != nil {
+		return x.File
+	}
+	return 0
+}
+
 type TrimVideoRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Video string                 `protobuf:"bytes,1,opt,name=video,proto3" json:"video,omitempty"`
@@ -1972,15 +2471,18 @@ type TrimVideoRequest struct {
 	FromSeconds float64 `protobuf:"fixed64,2,opt,name=from_seconds,json=fromSeconds,proto3" json:"from_seconds,omitempty"`
 	// The frame nearest to this time is the first that is left out. By default, the end is kept.
 	ToSeconds *float64 `protobuf:"fixed64,3,opt,name=to_seconds,json=toSeconds,proto3,oneof" json:"to_seconds,omitempty"`
-	// Whether the old file is deleted as soon as the new one is ready, which ends its sessions. Otherwise it stays a day.
-	DropPrevious  bool `protobuf:"varint,4,opt,name=drop_previous,json=dropPrevious,proto3" json:"drop_previous,omitempty"`
+	// Whether the old file is deleted as soon as the new one is ready, which ends its sessions, undo and the tracing
+	// of its copies. Otherwise it stays a day.
+	DropPrevious bool `protobuf:"varint,4,opt,name=drop_previous,json=dropPrevious,proto3" json:"drop_previous,omitempty"`
+	// Whether the old file is kept for tracing. With drop_previous, it then only loses its sessions.
+	KeepPrevious  bool `protobuf:"varint,5,opt,name=keep_previous,json=keepPrevious,proto3" json:"keep_previous,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *TrimVideoRequest) Reset() {
 	*x = TrimVideoRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[21]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1992,7 +2494,7 @@ func (x *TrimVideoRequest) String() string {
 func (*TrimVideoRequest) ProtoMessage() {}
 
 func (x *TrimVideoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[21]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2005,7 +2507,7 @@ func (x *TrimVideoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrimVideoRequest.ProtoReflect.Descriptor instead.
 func (*TrimVideoRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{21}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *TrimVideoRequest) GetVideo() string {
@@ -2036,6 +2538,13 @@ func (x *TrimVideoRequest) GetDropPrevious() bool {
 	return false
 }
 
+func (x *TrimVideoRequest) GetKeepPrevious() bool {
+	if x != nil {
+		return x.KeepPrevious
+	}
+	return false
+}
+
 type ClipVideoRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Video string                 `protobuf:"bytes,1,opt,name=video,proto3" json:"video,omitempty"`
@@ -2054,7 +2563,7 @@ type ClipVideoRequest struct {
 
 func (x *ClipVideoRequest) Reset() {
 	*x = ClipVideoRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[22]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2066,7 +2575,7 @@ func (x *ClipVideoRequest) String() string {
 func (*ClipVideoRequest) ProtoMessage() {}
 
 func (x *ClipVideoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[22]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2079,7 +2588,7 @@ func (x *ClipVideoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ClipVideoRequest.ProtoReflect.Descriptor instead.
 func (*ClipVideoRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{22}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *ClipVideoRequest) GetVideo() string {
@@ -2128,7 +2637,7 @@ type MakeTrailerRequest struct {
 
 func (x *MakeTrailerRequest) Reset() {
 	*x = MakeTrailerRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[23]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2140,7 +2649,7 @@ func (x *MakeTrailerRequest) String() string {
 func (*MakeTrailerRequest) ProtoMessage() {}
 
 func (x *MakeTrailerRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[23]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2153,7 +2662,7 @@ func (x *MakeTrailerRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MakeTrailerRequest.ProtoReflect.Descriptor instead.
 func (*MakeTrailerRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{23}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *MakeTrailerRequest) GetVideo() string {
@@ -2171,15 +2680,17 @@ func (x *MakeTrailerRequest) GetToSeconds() float64 {
 }
 
 type ReplaceFileRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Video         string                 `protobuf:"bytes,1,opt,name=video,proto3" json:"video,omitempty"`
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Video string                 `protobuf:"bytes,1,opt,name=video,proto3" json:"video,omitempty"`
+	// Whether the old file is kept for tracing. Otherwise its copies can be traced for a day.
+	KeepPrevious  bool `protobuf:"varint,2,opt,name=keep_previous,json=keepPrevious,proto3" json:"keep_previous,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ReplaceFileRequest) Reset() {
 	*x = ReplaceFileRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[24]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2191,7 +2702,7 @@ func (x *ReplaceFileRequest) String() string {
 func (*ReplaceFileRequest) ProtoMessage() {}
 
 func (x *ReplaceFileRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[24]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2204,7 +2715,7 @@ func (x *ReplaceFileRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReplaceFileRequest.ProtoReflect.Descriptor instead.
 func (*ReplaceFileRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{24}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *ReplaceFileRequest) GetVideo() string {
@@ -2212,6 +2723,13 @@ func (x *ReplaceFileRequest) GetVideo() string {
 		return x.Video
 	}
 	return ""
+}
+
+func (x *ReplaceFileRequest) GetKeepPrevious() bool {
+	if x != nil {
+		return x.KeepPrevious
+	}
+	return false
 }
 
 // Where to upload the new file.
@@ -2229,7 +2747,7 @@ type ReplaceFileResponse struct {
 
 func (x *ReplaceFileResponse) Reset() {
 	*x = ReplaceFileResponse{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[25]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2241,7 +2759,7 @@ func (x *ReplaceFileResponse) String() string {
 func (*ReplaceFileResponse) ProtoMessage() {}
 
 func (x *ReplaceFileResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[25]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2254,7 +2772,7 @@ func (x *ReplaceFileResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReplaceFileResponse.ProtoReflect.Descriptor instead.
 func (*ReplaceFileResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{25}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *ReplaceFileResponse) GetVideo() string {
@@ -2288,7 +2806,7 @@ type GetProgressRequest struct {
 
 func (x *GetProgressRequest) Reset() {
 	*x = GetProgressRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[26]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2300,7 +2818,7 @@ func (x *GetProgressRequest) String() string {
 func (*GetProgressRequest) ProtoMessage() {}
 
 func (x *GetProgressRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[26]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2313,7 +2831,7 @@ func (x *GetProgressRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetProgressRequest.ProtoReflect.Descriptor instead.
 func (*GetProgressRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{26}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *GetProgressRequest) GetVideo() string {
@@ -2339,7 +2857,7 @@ type WatchProgressRequest struct {
 
 func (x *WatchProgressRequest) Reset() {
 	*x = WatchProgressRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[27]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2351,7 +2869,7 @@ func (x *WatchProgressRequest) String() string {
 func (*WatchProgressRequest) ProtoMessage() {}
 
 func (x *WatchProgressRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[27]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2364,7 +2882,7 @@ func (x *WatchProgressRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchProgressRequest.ProtoReflect.Descriptor instead.
 func (*WatchProgressRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{27}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *WatchProgressRequest) GetVideo() string {
@@ -2391,7 +2909,7 @@ type Progress struct {
 
 func (x *Progress) Reset() {
 	*x = Progress{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[28]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2403,7 +2921,7 @@ func (x *Progress) String() string {
 func (*Progress) ProtoMessage() {}
 
 func (x *Progress) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[28]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2416,7 +2934,7 @@ func (x *Progress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Progress.ProtoReflect.Descriptor instead.
 func (*Progress) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{28}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *Progress) GetVideo() string {
@@ -2472,7 +2990,7 @@ type ListJobsRequest struct {
 
 func (x *ListJobsRequest) Reset() {
 	*x = ListJobsRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[29]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2484,7 +3002,7 @@ func (x *ListJobsRequest) String() string {
 func (*ListJobsRequest) ProtoMessage() {}
 
 func (x *ListJobsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[29]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2497,7 +3015,7 @@ func (x *ListJobsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListJobsRequest.ProtoReflect.Descriptor instead.
 func (*ListJobsRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{29}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *ListJobsRequest) GetPageSize() int32 {
@@ -2533,7 +3051,7 @@ type ListJobsResponse struct {
 
 func (x *ListJobsResponse) Reset() {
 	*x = ListJobsResponse{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[30]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2545,7 +3063,7 @@ func (x *ListJobsResponse) String() string {
 func (*ListJobsResponse) ProtoMessage() {}
 
 func (x *ListJobsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[30]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2558,7 +3076,7 @@ func (x *ListJobsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListJobsResponse.ProtoReflect.Descriptor instead.
 func (*ListJobsResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{30}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *ListJobsResponse) GetJobs() []*Job {
@@ -2597,7 +3115,7 @@ type Job struct {
 
 func (x *Job) Reset() {
 	*x = Job{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[31]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2609,7 +3127,7 @@ func (x *Job) String() string {
 func (*Job) ProtoMessage() {}
 
 func (x *Job) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[31]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2622,7 +3140,7 @@ func (x *Job) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Job.ProtoReflect.Descriptor instead.
 func (*Job) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{31}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Job) GetVideo() string {
@@ -2709,7 +3227,7 @@ type RunningChunk struct {
 
 func (x *RunningChunk) Reset() {
 	*x = RunningChunk{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[32]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2721,7 +3239,7 @@ func (x *RunningChunk) String() string {
 func (*RunningChunk) ProtoMessage() {}
 
 func (x *RunningChunk) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[32]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2734,7 +3252,7 @@ func (x *RunningChunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RunningChunk.ProtoReflect.Descriptor instead.
 func (*RunningChunk) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{32}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *RunningChunk) GetChunk() int32 {
@@ -2770,7 +3288,7 @@ type StartPreviewRequest struct {
 
 func (x *StartPreviewRequest) Reset() {
 	*x = StartPreviewRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[33]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2782,7 +3300,7 @@ func (x *StartPreviewRequest) String() string {
 func (*StartPreviewRequest) ProtoMessage() {}
 
 func (x *StartPreviewRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[33]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2795,7 +3313,7 @@ func (x *StartPreviewRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StartPreviewRequest.ProtoReflect.Descriptor instead.
 func (*StartPreviewRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{33}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *StartPreviewRequest) GetVideo() string {
@@ -2824,7 +3342,7 @@ type Preview struct {
 
 func (x *Preview) Reset() {
 	*x = Preview{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[34]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2836,7 +3354,7 @@ func (x *Preview) String() string {
 func (*Preview) ProtoMessage() {}
 
 func (x *Preview) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[34]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2849,7 +3367,7 @@ func (x *Preview) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Preview.ProtoReflect.Descriptor instead.
 func (*Preview) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{34}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Preview) GetUrl() string {
@@ -2883,7 +3401,7 @@ type BatchUpdateVideosResponse_Result struct {
 
 func (x *BatchUpdateVideosResponse_Result) Reset() {
 	*x = BatchUpdateVideosResponse_Result{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[39]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2895,7 +3413,7 @@ func (x *BatchUpdateVideosResponse_Result) String() string {
 func (*BatchUpdateVideosResponse_Result) ProtoMessage() {}
 
 func (x *BatchUpdateVideosResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[39]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2908,7 +3426,7 @@ func (x *BatchUpdateVideosResponse_Result) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BatchUpdateVideosResponse_Result.ProtoReflect.Descriptor instead.
 func (*BatchUpdateVideosResponse_Result) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{14, 0}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{16, 0}
 }
 
 func (x *BatchUpdateVideosResponse_Result) GetVideo() string {
@@ -2929,7 +3447,7 @@ var File_streamgate_api_v1_video_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\n" +
-	"\x1dstreamgate/api/v1/video.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a'streamgate/api/v1/captions_report.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1cstreamgate/api/v1/gate.proto\x1a\x1fstreamgate/api/v1/options.proto\x1a\x1cstreamgate/api/v1/sale.proto\x1a%streamgate/api/v1/video_content.proto\"\xba\x14\n" +
+	"\x1dstreamgate/api/v1/video.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a'streamgate/api/v1/captions_report.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1cstreamgate/api/v1/gate.proto\x1a\x1fstreamgate/api/v1/options.proto\x1a\x1cstreamgate/api/v1/sale.proto\x1a%streamgate/api/v1/video_content.proto\"\xc3\x15\n" +
 	"\x05Video\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12!\n" +
 	"\x05title\x18\x02 \x01(\tB\v\x8a\xe7\x18\a\n" +
@@ -2990,7 +3508,9 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\x05fetch\x181 \x01(\v2\x18.streamgate.api.v1.FetchH\x1bR\x05fetch\x88\x01\x01\x12\x1a\n" +
 	"\x05trace\x18\x89' \x01(\bH\x1cR\x05trace\x88\x01\x01\x12\x1c\n" +
 	"\x06traced\x18\x8a' \x01(\bH\x1dR\x06traced\x88\x01\x01\x12+\n" +
-	"\x0eviewer_overlay\x18\x8b' \x01(\bH\x1eR\rviewerOverlay\x88\x01\x01\x1a;\n" +
+	"\x0eviewer_overlay\x18\x8b' \x01(\bH\x1eR\rviewerOverlay\x88\x01\x01\x127\n" +
+	"\x04kept\x182 \x03(\v2\x1b.streamgate.api.v1.KeptFileB\x06\x8a\xe7\x18\x02h\x01R\x04kept\x125\n" +
+	"\x14reserved_key_windows\x183 \x01(\x05H\x1fR\x12reservedKeyWindows\x88\x01\x01\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\t\n" +
@@ -3027,7 +3547,8 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\x06_fetchB\b\n" +
 	"\x06_traceB\t\n" +
 	"\a_tracedB\x11\n" +
-	"\x0f_viewer_overlay\"\xb1\x01\n" +
+	"\x0f_viewer_overlayB\x17\n" +
+	"\x15_reserved_key_windows\"\xb1\x01\n" +
 	"\aExcerpt\x12\x14\n" +
 	"\x05video\x18\x01 \x01(\tR\x05video\x12\x12\n" +
 	"\x04file\x18\x02 \x01(\x05R\x04file\x12!\n" +
@@ -3070,14 +3591,36 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\x06_labelB\v\n" +
 	"\t_revisionB\x0f\n" +
 	"\r_needs_reviewB\a\n" +
-	"\x05_read\"\\\n" +
+	"\x05_read\"\x98\x01\n" +
 	"\bReplaces\x12\x14\n" +
 	"\x05video\x18\x01 \x01(\tR\x05video\x12\x10\n" +
 	"\x03cut\x18\x02 \x01(\x05R\x03cut\x12(\n" +
-	"\x10first_key_window\x18\x03 \x01(\x05R\x0efirstKeyWindow\"T\n" +
+	"\x10first_key_window\x18\x03 \x01(\x05R\x0efirstKeyWindow\x12(\n" +
+	"\rkeep_previous\x18\x04 \x01(\bH\x00R\fkeepPrevious\x88\x01\x01B\x10\n" +
+	"\x0e_keep_previous\"\xf9\x01\n" +
 	"\bReplaced\x12*\n" +
 	"\x02at\x18\x01 \x01(\v2\x1a.google.protobuf.TimestampR\x02at\x12\x1c\n" +
-	"\x05notes\x18\x02 \x03(\tB\x06\x8a\xe7\x18\x02h\x01R\x05notes\"T\n" +
+	"\x05notes\x18\x02 \x03(\tB\x06\x8a\xe7\x18\x02h\x01R\x05notes\x12(\n" +
+	"\rrestored_file\x18\x03 \x01(\x05H\x00R\frestoredFile\x88\x01\x01\x12O\n" +
+	"\x13previous_deleted_at\x18\x04 \x01(\v2\x1a.google.protobuf.TimestampH\x01R\x11previousDeletedAt\x88\x01\x01B\x10\n" +
+	"\x0e_restored_fileB\x16\n" +
+	"\x14_previous_deleted_at\"d\n" +
+	"\bKeptFile\x12\x12\n" +
+	"\x04file\x18\x01 \x01(\x05R\x04file\x12\x12\n" +
+	"\x04root\x18\x02 \x01(\tR\x04root\x120\n" +
+	"\x05until\x18\x03 \x01(\v2\x1a.google.protobuf.TimestampR\x05until\"\xfc\x02\n" +
+	"\vEarlierFile\x12\x12\n" +
+	"\x04file\x18\x01 \x01(\x05R\x04file\x12)\n" +
+	"\x10duration_seconds\x18\x02 \x01(\x01R\x0fdurationSeconds\x12\x16\n" +
+	"\x06traced\x18\x03 \x01(\bR\x06traced\x12\x12\n" +
+	"\x04kept\x18\x04 \x01(\bR\x04kept\x12@\n" +
+	"\vreplaced_at\x18\x05 \x01(\v2\x1a.google.protobuf.TimestampH\x00R\n" +
+	"replacedAt\x88\x01\x01\x12=\n" +
+	"\fstored_until\x18\x06 \x01(\v2\x1a.google.protobuf.TimestampR\vstoredUntil\x12!\n" +
+	"\fundo_default\x18\a \x01(\bR\vundoDefault\x12!\n" +
+	"\fgate_changed\x18\b \x01(\bR\vgateChanged\x12+\n" +
+	"\rundo_warnings\x18\t \x03(\tB\x06\x8a\xe7\x18\x02h\x01R\fundoWarningsB\x0e\n" +
+	"\f_replaced_at\"T\n" +
 	"\fPreviousFile\x12\x12\n" +
 	"\x04root\x18\x01 \x01(\tR\x04root\x120\n" +
 	"\x05until\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampR\x05until\"\x9a\x03\n" +
@@ -3211,14 +3754,36 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\aVideoIDR\x05video\"?\n" +
 	"\x18DropPreviousFilesRequest\x12#\n" +
 	"\x05video\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
-	"\aVideoIDR\x05video\"\xd0\x01\n" +
+	"\aVideoIDR\x05video\"\x80\x01\n" +
+	"\x17ListEarlierFilesRequest\x12#\n" +
+	"\x05video\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aVideoIDR\x05video\x12@\n" +
+	"\x06fields\x18\x02 \x01(\v2\x1a.google.protobuf.FieldMaskB\f\x8a\xe7\x18\b\n" +
+	"\x06FieldsR\x06fields\"P\n" +
+	"\x18ListEarlierFilesResponse\x124\n" +
+	"\x05files\x18\x01 \x03(\v2\x1e.streamgate.api.v1.EarlierFileR\x05files\"\x9f\x01\n" +
+	"\x15UndoFileChangeRequest\x12#\n" +
+	"\x05video\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aVideoIDR\x05video\x12\x12\n" +
+	"\x04file\x18\x02 \x01(\x05R\x04file\x12(\n" +
+	"\x10use_current_gate\x18\x03 \x01(\bR\x0euseCurrentGate\x12#\n" +
+	"\rkeep_previous\x18\x04 \x01(\bR\fkeepPrevious\"P\n" +
+	"\x0fKeepFileRequest\x12#\n" +
+	"\x05video\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aVideoIDR\x05video\x12\x18\n" +
+	"\x04file\x18\x02 \x01(\x05B\x04\xe2A\x01\x02R\x04file\"S\n" +
+	"\x12ReleaseFileRequest\x12#\n" +
+	"\x05video\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aVideoIDR\x05video\x12\x18\n" +
+	"\x04file\x18\x02 \x01(\x05B\x04\xe2A\x01\x02R\x04file\"\xf5\x01\n" +
 	"\x10TrimVideoRequest\x12#\n" +
 	"\x05video\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aVideoIDR\x05video\x120\n" +
 	"\ffrom_seconds\x18\x02 \x01(\x01B\r\x8a\xe7\x18\t)\x00\x00\x00\x00\x00\x00\x00\x00R\vfromSeconds\x121\n" +
 	"\n" +
 	"to_seconds\x18\x03 \x01(\x01B\r\x8a\xe7\x18\t)\x00\x00\x00\x00\x00\x00\x00\x00H\x00R\ttoSeconds\x88\x01\x01\x12#\n" +
-	"\rdrop_previous\x18\x04 \x01(\bR\fdropPreviousB\r\n" +
+	"\rdrop_previous\x18\x04 \x01(\bR\fdropPrevious\x12#\n" +
+	"\rkeep_previous\x18\x05 \x01(\bR\fkeepPreviousB\r\n" +
 	"\v_to_seconds\"\xf5\x01\n" +
 	"\x10ClipVideoRequest\x12#\n" +
 	"\x05video\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
@@ -3235,10 +3800,11 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\x05video\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aVideoIDR\x05video\x120\n" +
 	"\n" +
-	"to_seconds\x18\x02 \x01(\x01B\x11\xe2A\x01\x02\x8a\xe7\x18\t)\x00\x00\x00\x00\x00\x00\x00\x00R\ttoSeconds\"9\n" +
+	"to_seconds\x18\x02 \x01(\x01B\x11\xe2A\x01\x02\x8a\xe7\x18\t)\x00\x00\x00\x00\x00\x00\x00\x00R\ttoSeconds\"^\n" +
 	"\x12ReplaceFileRequest\x12#\n" +
 	"\x05video\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
-	"\aVideoIDR\x05video\"\xd2\x01\n" +
+	"\aVideoIDR\x05video\x12#\n" +
+	"\rkeep_previous\x18\x02 \x01(\bR\fkeepPrevious\"\xd2\x01\n" +
 	"\x13ReplaceFileResponse\x12\x14\n" +
 	"\x05video\x18\x01 \x01(\tR\x05video\x12\x16\n" +
 	"\x06upload\x18\x02 \x01(\tR\x06upload\x12P\n" +
@@ -3306,7 +3872,7 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\x03url\x18\x01 \x01(\tR\x03url\x129\n" +
 	"\n" +
 	"expires_at\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampR\texpiresAt\x12\x0e\n" +
-	"\x02id\x18\x03 \x01(\tR\x02id2\xff\x10\n" +
+	"\x02id\x18\x03 \x01(\tR\x02id2\xfe\x14\n" +
 	"\fVideoService\x12m\n" +
 	"\n" +
 	"ListVideos\x12$.streamgate.api.v1.ListVideosRequest\x1a%.streamgate.api.v1.ListVideosResponse\"\x12\x82\xd3\xe4\x93\x02\f\x12\n" +
@@ -3321,7 +3887,11 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\fPublishVideo\x12&.streamgate.api.v1.PublishVideoRequest\x1a\x18.streamgate.api.v1.Video\"%\x82\xd3\xe4\x93\x02\x1f:\x01*\"\x1a/v1/videos/{video}:publish\x12}\n" +
 	"\x0eUnpublishVideo\x12(.streamgate.api.v1.UnpublishVideoRequest\x1a\x18.streamgate.api.v1.Video\"'\x82\xd3\xe4\x93\x02!:\x01*\"\x1c/v1/videos/{video}:unpublish\x12\x87\x01\n" +
 	"\vReplaceFile\x12%.streamgate.api.v1.ReplaceFileRequest\x1a&.streamgate.api.v1.ReplaceFileResponse\")\x8a\xe7\x18\x03\b\xc9\x01\x82\xd3\xe4\x93\x02\x1c\"\x1a/v1/videos/{video}:replace\x12\x86\x01\n" +
-	"\x11DropPreviousFiles\x12+.streamgate.api.v1.DropPreviousFilesRequest\x1a\x18.streamgate.api.v1.Video\"*\x82\xd3\xe4\x93\x02$:\x01*\"\x1f/v1/videos/{video}:dropPrevious\x12u\n" +
+	"\x11DropPreviousFiles\x12+.streamgate.api.v1.DropPreviousFilesRequest\x1a\x18.streamgate.api.v1.Video\"*\x82\xd3\xe4\x93\x02$:\x01*\"\x1f/v1/videos/{video}:dropPrevious\x12\x95\x01\n" +
+	"\x10ListEarlierFiles\x12*.streamgate.api.v1.ListEarlierFilesRequest\x1a+.streamgate.api.v1.ListEarlierFilesResponse\"(\x82\xd3\xe4\x93\x02\"\x12 /v1/videos/{video}/earlier_files\x12x\n" +
+	"\x0eUndoFileChange\x12(.streamgate.api.v1.UndoFileChangeRequest\x1a\x18.streamgate.api.v1.Video\"\"\x82\xd3\xe4\x93\x02\x1c:\x01*\"\x17/v1/videos/{video}:undo\x12p\n" +
+	"\bKeepFile\x12\".streamgate.api.v1.KeepFileRequest\x1a\x18.streamgate.api.v1.Video\"&\x82\xd3\xe4\x93\x02 :\x01*\"\x1b/v1/videos/{video}:keepFile\x12y\n" +
+	"\vReleaseFile\x12%.streamgate.api.v1.ReleaseFileRequest\x1a\x18.streamgate.api.v1.Video\")\x82\xd3\xe4\x93\x02#:\x01*\"\x1e/v1/videos/{video}:releaseFile\x12u\n" +
 	"\tTrimVideo\x12#.streamgate.api.v1.TrimVideoRequest\x1a\x18.streamgate.api.v1.Video\")\x8a\xe7\x18\x03\b\xc9\x01\x82\xd3\xe4\x93\x02\x1c:\x01*\"\x17/v1/videos/{video}:trim\x12u\n" +
 	"\tClipVideo\x12#.streamgate.api.v1.ClipVideoRequest\x1a\x18.streamgate.api.v1.Video\")\x8a\xe7\x18\x03\b\xc9\x01\x82\xd3\xe4\x93\x02\x1c:\x01*\"\x17/v1/videos/{video}:clip\x12\x80\x01\n" +
 	"\vMakeTrailer\x12%.streamgate.api.v1.MakeTrailerRequest\x1a\x18.streamgate.api.v1.Video\"0\x8a\xe7\x18\x03\b\xc9\x01\x82\xd3\xe4\x93\x02#:\x01*\"\x1e/v1/videos/{video}:makeTrailer\x12v\n" +
@@ -3346,7 +3916,7 @@ func file_streamgate_api_v1_video_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_video_proto_rawDescData
 }
 
-var file_streamgate_api_v1_video_proto_msgTypes = make([]protoimpl.MessageInfo, 41)
+var file_streamgate_api_v1_video_proto_msgTypes = make([]protoimpl.MessageInfo, 48)
 var file_streamgate_api_v1_video_proto_goTypes = []any{
 	(*Video)(nil),                            // 0: streamgate.api.v1.Video
 	(*Excerpt)(nil),                          // 1: streamgate.api.v1.Excerpt
@@ -3356,143 +3926,165 @@ var file_streamgate_api_v1_video_proto_goTypes = []any{
 	(*Captions)(nil),                         // 5: streamgate.api.v1.Captions
 	(*Replaces)(nil),                         // 6: streamgate.api.v1.Replaces
 	(*Replaced)(nil),                         // 7: streamgate.api.v1.Replaced
-	(*PreviousFile)(nil),                     // 8: streamgate.api.v1.PreviousFile
-	(*ListVideosRequest)(nil),                // 9: streamgate.api.v1.ListVideosRequest
-	(*ListVideosResponse)(nil),               // 10: streamgate.api.v1.ListVideosResponse
-	(*CreateVideoRequest)(nil),               // 11: streamgate.api.v1.CreateVideoRequest
-	(*VideoChanges)(nil),                     // 12: streamgate.api.v1.VideoChanges
-	(*BatchUpdateVideosRequest)(nil),         // 13: streamgate.api.v1.BatchUpdateVideosRequest
-	(*BatchUpdateVideosResponse)(nil),        // 14: streamgate.api.v1.BatchUpdateVideosResponse
-	(*GetVideoRequest)(nil),                  // 15: streamgate.api.v1.GetVideoRequest
-	(*UpdateVideoRequest)(nil),               // 16: streamgate.api.v1.UpdateVideoRequest
-	(*DeleteVideoRequest)(nil),               // 17: streamgate.api.v1.DeleteVideoRequest
-	(*PublishVideoRequest)(nil),              // 18: streamgate.api.v1.PublishVideoRequest
-	(*UnpublishVideoRequest)(nil),            // 19: streamgate.api.v1.UnpublishVideoRequest
-	(*DropPreviousFilesRequest)(nil),         // 20: streamgate.api.v1.DropPreviousFilesRequest
-	(*TrimVideoRequest)(nil),                 // 21: streamgate.api.v1.TrimVideoRequest
-	(*ClipVideoRequest)(nil),                 // 22: streamgate.api.v1.ClipVideoRequest
-	(*MakeTrailerRequest)(nil),               // 23: streamgate.api.v1.MakeTrailerRequest
-	(*ReplaceFileRequest)(nil),               // 24: streamgate.api.v1.ReplaceFileRequest
-	(*ReplaceFileResponse)(nil),              // 25: streamgate.api.v1.ReplaceFileResponse
-	(*GetProgressRequest)(nil),               // 26: streamgate.api.v1.GetProgressRequest
-	(*WatchProgressRequest)(nil),             // 27: streamgate.api.v1.WatchProgressRequest
-	(*Progress)(nil),                         // 28: streamgate.api.v1.Progress
-	(*ListJobsRequest)(nil),                  // 29: streamgate.api.v1.ListJobsRequest
-	(*ListJobsResponse)(nil),                 // 30: streamgate.api.v1.ListJobsResponse
-	(*Job)(nil),                              // 31: streamgate.api.v1.Job
-	(*RunningChunk)(nil),                     // 32: streamgate.api.v1.RunningChunk
-	(*StartPreviewRequest)(nil),              // 33: streamgate.api.v1.StartPreviewRequest
-	(*Preview)(nil),                          // 34: streamgate.api.v1.Preview
-	nil,                                      // 35: streamgate.api.v1.Video.MetadataEntry
-	nil,                                      // 36: streamgate.api.v1.ListVideosResponse.PlaysEntry
-	nil,                                      // 37: streamgate.api.v1.CreateVideoRequest.MetadataEntry
-	nil,                                      // 38: streamgate.api.v1.VideoChanges.MetadataEntry
-	(*BatchUpdateVideosResponse_Result)(nil), // 39: streamgate.api.v1.BatchUpdateVideosResponse.Result
-	nil,                                      // 40: streamgate.api.v1.ReplaceFileResponse.MetadataEntry
-	(*timestamppb.Timestamp)(nil),            // 41: google.protobuf.Timestamp
-	(*Source)(nil),                           // 42: streamgate.api.v1.Source
-	(*Plan)(nil),                             // 43: streamgate.api.v1.Plan
-	(*Manifest)(nil),                         // 44: streamgate.api.v1.Manifest
-	(*Gate)(nil),                             // 45: streamgate.api.v1.Gate
-	(*Blob)(nil),                             // 46: streamgate.api.v1.Blob
-	(*Offer)(nil),                            // 47: streamgate.api.v1.Offer
-	(*Warning)(nil),                          // 48: streamgate.api.v1.Warning
-	(*AV1Status)(nil),                        // 49: streamgate.api.v1.AV1Status
-	(*CaptionsReport)(nil),                   // 50: streamgate.api.v1.CaptionsReport
-	(*fieldmaskpb.FieldMask)(nil),            // 51: google.protobuf.FieldMask
-	(*Problem)(nil),                          // 52: streamgate.api.v1.Problem
-	(*emptypb.Empty)(nil),                    // 53: google.protobuf.Empty
+	(*KeptFile)(nil),                         // 8: streamgate.api.v1.KeptFile
+	(*EarlierFile)(nil),                      // 9: streamgate.api.v1.EarlierFile
+	(*PreviousFile)(nil),                     // 10: streamgate.api.v1.PreviousFile
+	(*ListVideosRequest)(nil),                // 11: streamgate.api.v1.ListVideosRequest
+	(*ListVideosResponse)(nil),               // 12: streamgate.api.v1.ListVideosResponse
+	(*CreateVideoRequest)(nil),               // 13: streamgate.api.v1.CreateVideoRequest
+	(*VideoChanges)(nil),                     // 14: streamgate.api.v1.VideoChanges
+	(*BatchUpdateVideosRequest)(nil),         // 15: streamgate.api.v1.BatchUpdateVideosRequest
+	(*BatchUpdateVideosResponse)(nil),        // 16: streamgate.api.v1.BatchUpdateVideosResponse
+	(*GetVideoRequest)(nil),                  // 17: streamgate.api.v1.GetVideoRequest
+	(*UpdateVideoRequest)(nil),               // 18: streamgate.api.v1.UpdateVideoRequest
+	(*DeleteVideoRequest)(nil),               // 19: streamgate.api.v1.DeleteVideoRequest
+	(*PublishVideoRequest)(nil),              // 20: streamgate.api.v1.PublishVideoRequest
+	(*UnpublishVideoRequest)(nil),            // 21: streamgate.api.v1.UnpublishVideoRequest
+	(*DropPreviousFilesRequest)(nil),         // 22: streamgate.api.v1.DropPreviousFilesRequest
+	(*ListEarlierFilesRequest)(nil),          // 23: streamgate.api.v1.ListEarlierFilesRequest
+	(*ListEarlierFilesResponse)(nil),         // 24: streamgate.api.v1.ListEarlierFilesResponse
+	(*UndoFileChangeRequest)(nil),            // 25: streamgate.api.v1.UndoFileChangeRequest
+	(*KeepFileRequest)(nil),                  // 26: streamgate.api.v1.KeepFileRequest
+	(*ReleaseFileRequest)(nil),               // 27: streamgate.api.v1.ReleaseFileRequest
+	(*TrimVideoRequest)(nil),                 // 28: streamgate.api.v1.TrimVideoRequest
+	(*ClipVideoRequest)(nil),                 // 29: streamgate.api.v1.ClipVideoRequest
+	(*MakeTrailerRequest)(nil),               // 30: streamgate.api.v1.MakeTrailerRequest
+	(*ReplaceFileRequest)(nil),               // 31: streamgate.api.v1.ReplaceFileRequest
+	(*ReplaceFileResponse)(nil),              // 32: streamgate.api.v1.ReplaceFileResponse
+	(*GetProgressRequest)(nil),               // 33: streamgate.api.v1.GetProgressRequest
+	(*WatchProgressRequest)(nil),             // 34: streamgate.api.v1.WatchProgressRequest
+	(*Progress)(nil),                         // 35: streamgate.api.v1.Progress
+	(*ListJobsRequest)(nil),                  // 36: streamgate.api.v1.ListJobsRequest
+	(*ListJobsResponse)(nil),                 // 37: streamgate.api.v1.ListJobsResponse
+	(*Job)(nil),                              // 38: streamgate.api.v1.Job
+	(*RunningChunk)(nil),                     // 39: streamgate.api.v1.RunningChunk
+	(*StartPreviewRequest)(nil),              // 40: streamgate.api.v1.StartPreviewRequest
+	(*Preview)(nil),                          // 41: streamgate.api.v1.Preview
+	nil,                                      // 42: streamgate.api.v1.Video.MetadataEntry
+	nil,                                      // 43: streamgate.api.v1.ListVideosResponse.PlaysEntry
+	nil,                                      // 44: streamgate.api.v1.CreateVideoRequest.MetadataEntry
+	nil,                                      // 45: streamgate.api.v1.VideoChanges.MetadataEntry
+	(*BatchUpdateVideosResponse_Result)(nil), // 46: streamgate.api.v1.BatchUpdateVideosResponse.Result
+	nil,                                      // 47: streamgate.api.v1.ReplaceFileResponse.MetadataEntry
+	(*timestamppb.Timestamp)(nil),            // 48: google.protobuf.Timestamp
+	(*Source)(nil),                           // 49: streamgate.api.v1.Source
+	(*Plan)(nil),                             // 50: streamgate.api.v1.Plan
+	(*Manifest)(nil),                         // 51: streamgate.api.v1.Manifest
+	(*Gate)(nil),                             // 52: streamgate.api.v1.Gate
+	(*Blob)(nil),                             // 53: streamgate.api.v1.Blob
+	(*Offer)(nil),                            // 54: streamgate.api.v1.Offer
+	(*Warning)(nil),                          // 55: streamgate.api.v1.Warning
+	(*AV1Status)(nil),                        // 56: streamgate.api.v1.AV1Status
+	(*CaptionsReport)(nil),                   // 57: streamgate.api.v1.CaptionsReport
+	(*fieldmaskpb.FieldMask)(nil),            // 58: google.protobuf.FieldMask
+	(*Problem)(nil),                          // 59: streamgate.api.v1.Problem
+	(*emptypb.Empty)(nil),                    // 60: google.protobuf.Empty
 }
 var file_streamgate_api_v1_video_proto_depIdxs = []int32{
-	41, // 0: streamgate.api.v1.Video.created_at:type_name -> google.protobuf.Timestamp
-	41, // 1: streamgate.api.v1.Video.updated_at:type_name -> google.protobuf.Timestamp
-	42, // 2: streamgate.api.v1.Video.source:type_name -> streamgate.api.v1.Source
-	43, // 3: streamgate.api.v1.Video.plan:type_name -> streamgate.api.v1.Plan
-	44, // 4: streamgate.api.v1.Video.manifest:type_name -> streamgate.api.v1.Manifest
-	45, // 5: streamgate.api.v1.Video.gate:type_name -> streamgate.api.v1.Gate
-	46, // 6: streamgate.api.v1.Video.poster:type_name -> streamgate.api.v1.Blob
-	47, // 7: streamgate.api.v1.Video.offer:type_name -> streamgate.api.v1.Offer
+	48, // 0: streamgate.api.v1.Video.created_at:type_name -> google.protobuf.Timestamp
+	48, // 1: streamgate.api.v1.Video.updated_at:type_name -> google.protobuf.Timestamp
+	49, // 2: streamgate.api.v1.Video.source:type_name -> streamgate.api.v1.Source
+	50, // 3: streamgate.api.v1.Video.plan:type_name -> streamgate.api.v1.Plan
+	51, // 4: streamgate.api.v1.Video.manifest:type_name -> streamgate.api.v1.Manifest
+	52, // 5: streamgate.api.v1.Video.gate:type_name -> streamgate.api.v1.Gate
+	53, // 6: streamgate.api.v1.Video.poster:type_name -> streamgate.api.v1.Blob
+	54, // 7: streamgate.api.v1.Video.offer:type_name -> streamgate.api.v1.Offer
 	4,  // 8: streamgate.api.v1.Video.chapters:type_name -> streamgate.api.v1.Chapter
-	35, // 9: streamgate.api.v1.Video.metadata:type_name -> streamgate.api.v1.Video.MetadataEntry
-	41, // 10: streamgate.api.v1.Video.publish_at:type_name -> google.protobuf.Timestamp
+	42, // 9: streamgate.api.v1.Video.metadata:type_name -> streamgate.api.v1.Video.MetadataEntry
+	48, // 10: streamgate.api.v1.Video.publish_at:type_name -> google.protobuf.Timestamp
 	5,  // 11: streamgate.api.v1.Video.captions:type_name -> streamgate.api.v1.Captions
 	6,  // 12: streamgate.api.v1.Video.replaces:type_name -> streamgate.api.v1.Replaces
 	7,  // 13: streamgate.api.v1.Video.replaced:type_name -> streamgate.api.v1.Replaced
-	8,  // 14: streamgate.api.v1.Video.previous:type_name -> streamgate.api.v1.PreviousFile
-	48, // 15: streamgate.api.v1.Video.warnings:type_name -> streamgate.api.v1.Warning
-	41, // 16: streamgate.api.v1.Video.series_joined_at:type_name -> google.protobuf.Timestamp
+	10, // 14: streamgate.api.v1.Video.previous:type_name -> streamgate.api.v1.PreviousFile
+	55, // 15: streamgate.api.v1.Video.warnings:type_name -> streamgate.api.v1.Warning
+	48, // 16: streamgate.api.v1.Video.series_joined_at:type_name -> google.protobuf.Timestamp
 	3,  // 17: streamgate.api.v1.Video.show:type_name -> streamgate.api.v1.VideoShow
-	49, // 18: streamgate.api.v1.Video.av1_status:type_name -> streamgate.api.v1.AV1Status
+	56, // 18: streamgate.api.v1.Video.av1_status:type_name -> streamgate.api.v1.AV1Status
 	1,  // 19: streamgate.api.v1.Video.excerpt:type_name -> streamgate.api.v1.Excerpt
 	2,  // 20: streamgate.api.v1.Video.fetch:type_name -> streamgate.api.v1.Fetch
-	41, // 21: streamgate.api.v1.VideoShow.started_at:type_name -> google.protobuf.Timestamp
-	41, // 22: streamgate.api.v1.VideoShow.ended_at:type_name -> google.protobuf.Timestamp
-	50, // 23: streamgate.api.v1.Captions.read:type_name -> streamgate.api.v1.CaptionsReport
-	41, // 24: streamgate.api.v1.Replaced.at:type_name -> google.protobuf.Timestamp
-	41, // 25: streamgate.api.v1.PreviousFile.until:type_name -> google.protobuf.Timestamp
-	51, // 26: streamgate.api.v1.ListVideosRequest.fields:type_name -> google.protobuf.FieldMask
-	0,  // 27: streamgate.api.v1.ListVideosResponse.videos:type_name -> streamgate.api.v1.Video
-	36, // 28: streamgate.api.v1.ListVideosResponse.plays:type_name -> streamgate.api.v1.ListVideosResponse.PlaysEntry
-	45, // 29: streamgate.api.v1.CreateVideoRequest.gate:type_name -> streamgate.api.v1.Gate
-	4,  // 30: streamgate.api.v1.CreateVideoRequest.chapters:type_name -> streamgate.api.v1.Chapter
-	37, // 31: streamgate.api.v1.CreateVideoRequest.metadata:type_name -> streamgate.api.v1.CreateVideoRequest.MetadataEntry
-	41, // 32: streamgate.api.v1.CreateVideoRequest.publish_at:type_name -> google.protobuf.Timestamp
-	4,  // 33: streamgate.api.v1.VideoChanges.chapters:type_name -> streamgate.api.v1.Chapter
-	38, // 34: streamgate.api.v1.VideoChanges.metadata:type_name -> streamgate.api.v1.VideoChanges.MetadataEntry
-	41, // 35: streamgate.api.v1.VideoChanges.publish_at:type_name -> google.protobuf.Timestamp
-	12, // 36: streamgate.api.v1.BatchUpdateVideosRequest.patch:type_name -> streamgate.api.v1.VideoChanges
-	45, // 37: streamgate.api.v1.BatchUpdateVideosRequest.gate:type_name -> streamgate.api.v1.Gate
-	39, // 38: streamgate.api.v1.BatchUpdateVideosResponse.results:type_name -> streamgate.api.v1.BatchUpdateVideosResponse.Result
-	48, // 39: streamgate.api.v1.BatchUpdateVideosResponse.warnings:type_name -> streamgate.api.v1.Warning
-	51, // 40: streamgate.api.v1.GetVideoRequest.fields:type_name -> google.protobuf.FieldMask
-	12, // 41: streamgate.api.v1.UpdateVideoRequest.changes:type_name -> streamgate.api.v1.VideoChanges
-	51, // 42: streamgate.api.v1.UpdateVideoRequest.update_mask:type_name -> google.protobuf.FieldMask
-	40, // 43: streamgate.api.v1.ReplaceFileResponse.metadata:type_name -> streamgate.api.v1.ReplaceFileResponse.MetadataEntry
-	51, // 44: streamgate.api.v1.GetProgressRequest.fields:type_name -> google.protobuf.FieldMask
-	51, // 45: streamgate.api.v1.ListJobsRequest.fields:type_name -> google.protobuf.FieldMask
-	31, // 46: streamgate.api.v1.ListJobsResponse.jobs:type_name -> streamgate.api.v1.Job
-	32, // 47: streamgate.api.v1.Job.running:type_name -> streamgate.api.v1.RunningChunk
-	41, // 48: streamgate.api.v1.Preview.expires_at:type_name -> google.protobuf.Timestamp
-	52, // 49: streamgate.api.v1.BatchUpdateVideosResponse.Result.problem:type_name -> streamgate.api.v1.Problem
-	9,  // 50: streamgate.api.v1.VideoService.ListVideos:input_type -> streamgate.api.v1.ListVideosRequest
-	11, // 51: streamgate.api.v1.VideoService.CreateVideo:input_type -> streamgate.api.v1.CreateVideoRequest
-	13, // 52: streamgate.api.v1.VideoService.BatchUpdateVideos:input_type -> streamgate.api.v1.BatchUpdateVideosRequest
-	15, // 53: streamgate.api.v1.VideoService.GetVideo:input_type -> streamgate.api.v1.GetVideoRequest
-	16, // 54: streamgate.api.v1.VideoService.UpdateVideo:input_type -> streamgate.api.v1.UpdateVideoRequest
-	17, // 55: streamgate.api.v1.VideoService.DeleteVideo:input_type -> streamgate.api.v1.DeleteVideoRequest
-	18, // 56: streamgate.api.v1.VideoService.PublishVideo:input_type -> streamgate.api.v1.PublishVideoRequest
-	19, // 57: streamgate.api.v1.VideoService.UnpublishVideo:input_type -> streamgate.api.v1.UnpublishVideoRequest
-	24, // 58: streamgate.api.v1.VideoService.ReplaceFile:input_type -> streamgate.api.v1.ReplaceFileRequest
-	20, // 59: streamgate.api.v1.VideoService.DropPreviousFiles:input_type -> streamgate.api.v1.DropPreviousFilesRequest
-	21, // 60: streamgate.api.v1.VideoService.TrimVideo:input_type -> streamgate.api.v1.TrimVideoRequest
-	22, // 61: streamgate.api.v1.VideoService.ClipVideo:input_type -> streamgate.api.v1.ClipVideoRequest
-	23, // 62: streamgate.api.v1.VideoService.MakeTrailer:input_type -> streamgate.api.v1.MakeTrailerRequest
-	26, // 63: streamgate.api.v1.VideoService.GetProgress:input_type -> streamgate.api.v1.GetProgressRequest
-	27, // 64: streamgate.api.v1.VideoService.WatchProgress:input_type -> streamgate.api.v1.WatchProgressRequest
-	29, // 65: streamgate.api.v1.VideoService.ListJobs:input_type -> streamgate.api.v1.ListJobsRequest
-	33, // 66: streamgate.api.v1.VideoService.StartPreview:input_type -> streamgate.api.v1.StartPreviewRequest
-	10, // 67: streamgate.api.v1.VideoService.ListVideos:output_type -> streamgate.api.v1.ListVideosResponse
-	0,  // 68: streamgate.api.v1.VideoService.CreateVideo:output_type -> streamgate.api.v1.Video
-	14, // 69: streamgate.api.v1.VideoService.BatchUpdateVideos:output_type -> streamgate.api.v1.BatchUpdateVideosResponse
-	0,  // 70: streamgate.api.v1.VideoService.GetVideo:output_type -> streamgate.api.v1.Video
-	0,  // 71: streamgate.api.v1.VideoService.UpdateVideo:output_type -> streamgate.api.v1.Video
-	53, // 72: streamgate.api.v1.VideoService.DeleteVideo:output_type -> google.protobuf.Empty
-	0,  // 73: streamgate.api.v1.VideoService.PublishVideo:output_type -> streamgate.api.v1.Video
-	0,  // 74: streamgate.api.v1.VideoService.UnpublishVideo:output_type -> streamgate.api.v1.Video
-	25, // 75: streamgate.api.v1.VideoService.ReplaceFile:output_type -> streamgate.api.v1.ReplaceFileResponse
-	0,  // 76: streamgate.api.v1.VideoService.DropPreviousFiles:output_type -> streamgate.api.v1.Video
-	0,  // 77: streamgate.api.v1.VideoService.TrimVideo:output_type -> streamgate.api.v1.Video
-	0,  // 78: streamgate.api.v1.VideoService.ClipVideo:output_type -> streamgate.api.v1.Video
-	0,  // 79: streamgate.api.v1.VideoService.MakeTrailer:output_type -> streamgate.api.v1.Video
-	28, // 80: streamgate.api.v1.VideoService.GetProgress:output_type -> streamgate.api.v1.Progress
-	28, // 81: streamgate.api.v1.VideoService.WatchProgress:output_type -> streamgate.api.v1.Progress
-	30, // 82: streamgate.api.v1.VideoService.ListJobs:output_type -> streamgate.api.v1.ListJobsResponse
-	34, // 83: streamgate.api.v1.VideoService.StartPreview:output_type -> streamgate.api.v1.Preview
-	67, // [67:84] is the sub-list for method output_type
-	50, // [50:67] is the sub-list for method input_type
-	50, // [50:50] is the sub-list for extension type_name
-	50, // [50:50] is the sub-list for extension extendee
-	0,  // [0:50] is the sub-list for field type_name
+	8,  // 21: streamgate.api.v1.Video.kept:type_name -> streamgate.api.v1.KeptFile
+	48, // 22: streamgate.api.v1.VideoShow.started_at:type_name -> google.protobuf.Timestamp
+	48, // 23: streamgate.api.v1.VideoShow.ended_at:type_name -> google.protobuf.Timestamp
+	57, // 24: streamgate.api.v1.Captions.read:type_name -> streamgate.api.v1.CaptionsReport
+	48, // 25: streamgate.api.v1.Replaced.at:type_name -> google.protobuf.Timestamp
+	48, // 26: streamgate.api.v1.Replaced.previous_deleted_at:type_name -> google.protobuf.Timestamp
+	48, // 27: streamgate.api.v1.KeptFile.until:type_name -> google.protobuf.Timestamp
+	48, // 28: streamgate.api.v1.EarlierFile.replaced_at:type_name -> google.protobuf.Timestamp
+	48, // 29: streamgate.api.v1.EarlierFile.stored_until:type_name -> google.protobuf.Timestamp
+	48, // 30: streamgate.api.v1.PreviousFile.until:type_name -> google.protobuf.Timestamp
+	58, // 31: streamgate.api.v1.ListVideosRequest.fields:type_name -> google.protobuf.FieldMask
+	0,  // 32: streamgate.api.v1.ListVideosResponse.videos:type_name -> streamgate.api.v1.Video
+	43, // 33: streamgate.api.v1.ListVideosResponse.plays:type_name -> streamgate.api.v1.ListVideosResponse.PlaysEntry
+	52, // 34: streamgate.api.v1.CreateVideoRequest.gate:type_name -> streamgate.api.v1.Gate
+	4,  // 35: streamgate.api.v1.CreateVideoRequest.chapters:type_name -> streamgate.api.v1.Chapter
+	44, // 36: streamgate.api.v1.CreateVideoRequest.metadata:type_name -> streamgate.api.v1.CreateVideoRequest.MetadataEntry
+	48, // 37: streamgate.api.v1.CreateVideoRequest.publish_at:type_name -> google.protobuf.Timestamp
+	4,  // 38: streamgate.api.v1.VideoChanges.chapters:type_name -> streamgate.api.v1.Chapter
+	45, // 39: streamgate.api.v1.VideoChanges.metadata:type_name -> streamgate.api.v1.VideoChanges.MetadataEntry
+	48, // 40: streamgate.api.v1.VideoChanges.publish_at:type_name -> google.protobuf.Timestamp
+	14, // 41: streamgate.api.v1.BatchUpdateVideosRequest.patch:type_name -> streamgate.api.v1.VideoChanges
+	52, // 42: streamgate.api.v1.BatchUpdateVideosRequest.gate:type_name -> streamgate.api.v1.Gate
+	46, // 43: streamgate.api.v1.BatchUpdateVideosResponse.results:type_name -> streamgate.api.v1.BatchUpdateVideosResponse.Result
+	55, // 44: streamgate.api.v1.BatchUpdateVideosResponse.warnings:type_name -> streamgate.api.v1.Warning
+	58, // 45: streamgate.api.v1.GetVideoRequest.fields:type_name -> google.protobuf.FieldMask
+	14, // 46: streamgate.api.v1.UpdateVideoRequest.changes:type_name -> streamgate.api.v1.VideoChanges
+	58, // 47: streamgate.api.v1.UpdateVideoRequest.update_mask:type_name -> google.protobuf.FieldMask
+	58, // 48: streamgate.api.v1.ListEarlierFilesRequest.fields:type_name -> google.protobuf.FieldMask
+	9,  // 49: streamgate.api.v1.ListEarlierFilesResponse.files:type_name -> streamgate.api.v1.EarlierFile
+	47, // 50: streamgate.api.v1.ReplaceFileResponse.metadata:type_name -> streamgate.api.v1.ReplaceFileResponse.MetadataEntry
+	58, // 51: streamgate.api.v1.GetProgressRequest.fields:type_name -> google.protobuf.FieldMask
+	58, // 52: streamgate.api.v1.ListJobsRequest.fields:type_name -> google.protobuf.FieldMask
+	38, // 53: streamgate.api.v1.ListJobsResponse.jobs:type_name -> streamgate.api.v1.Job
+	39, // 54: streamgate.api.v1.Job.running:type_name -> streamgate.api.v1.RunningChunk
+	48, // 55: streamgate.api.v1.Preview.expires_at:type_name -> google.protobuf.Timestamp
+	59, // 56: streamgate.api.v1.BatchUpdateVideosResponse.Result.problem:type_name -> streamgate.api.v1.Problem
+	11, // 57: streamgate.api.v1.VideoService.ListVideos:input_type -> streamgate.api.v1.ListVideosRequest
+	13, // 58: streamgate.api.v1.VideoService.CreateVideo:input_type -> streamgate.api.v1.CreateVideoRequest
+	15, // 59: streamgate.api.v1.VideoService.BatchUpdateVideos:input_type -> streamgate.api.v1.BatchUpdateVideosRequest
+	17, // 60: streamgate.api.v1.VideoService.GetVideo:input_type -> streamgate.api.v1.GetVideoRequest
+	18, // 61: streamgate.api.v1.VideoService.UpdateVideo:input_type -> streamgate.api.v1.UpdateVideoRequest
+	19, // 62: streamgate.api.v1.VideoService.DeleteVideo:input_type -> streamgate.api.v1.DeleteVideoRequest
+	20, // 63: streamgate.api.v1.VideoService.PublishVideo:input_type -> streamgate.api.v1.PublishVideoRequest
+	21, // 64: streamgate.api.v1.VideoService.UnpublishVideo:input_type -> streamgate.api.v1.UnpublishVideoRequest
+	31, // 65: streamgate.api.v1.VideoService.ReplaceFile:input_type -> streamgate.api.v1.ReplaceFileRequest
+	22, // 66: streamgate.api.v1.VideoService.DropPreviousFiles:input_type -> streamgate.api.v1.DropPreviousFilesRequest
+	23, // 67: streamgate.api.v1.VideoService.ListEarlierFiles:input_type -> streamgate.api.v1.ListEarlierFilesRequest
+	25, // 68: streamgate.api.v1.VideoService.UndoFileChange:input_type -> streamgate.api.v1.UndoFileChangeRequest
+	26, // 69: streamgate.api.v1.VideoService.KeepFile:input_type -> streamgate.api.v1.KeepFileRequest
+	27, // 70: streamgate.api.v1.VideoService.ReleaseFile:input_type -> streamgate.api.v1.ReleaseFileRequest
+	28, // 71: streamgate.api.v1.VideoService.TrimVideo:input_type -> streamgate.api.v1.TrimVideoRequest
+	29, // 72: streamgate.api.v1.VideoService.ClipVideo:input_type -> streamgate.api.v1.ClipVideoRequest
+	30, // 73: streamgate.api.v1.VideoService.MakeTrailer:input_type -> streamgate.api.v1.MakeTrailerRequest
+	33, // 74: streamgate.api.v1.VideoService.GetProgress:input_type -> streamgate.api.v1.GetProgressRequest
+	34, // 75: streamgate.api.v1.VideoService.WatchProgress:input_type -> streamgate.api.v1.WatchProgressRequest
+	36, // 76: streamgate.api.v1.VideoService.ListJobs:input_type -> streamgate.api.v1.ListJobsRequest
+	40, // 77: streamgate.api.v1.VideoService.StartPreview:input_type -> streamgate.api.v1.StartPreviewRequest
+	12, // 78: streamgate.api.v1.VideoService.ListVideos:output_type -> streamgate.api.v1.ListVideosResponse
+	0,  // 79: streamgate.api.v1.VideoService.CreateVideo:output_type -> streamgate.api.v1.Video
+	16, // 80: streamgate.api.v1.VideoService.BatchUpdateVideos:output_type -> streamgate.api.v1.BatchUpdateVideosResponse
+	0,  // 81: streamgate.api.v1.VideoService.GetVideo:output_type -> streamgate.api.v1.Video
+	0,  // 82: streamgate.api.v1.VideoService.UpdateVideo:output_type -> streamgate.api.v1.Video
+	60, // 83: streamgate.api.v1.VideoService.DeleteVideo:output_type -> google.protobuf.Empty
+	0,  // 84: streamgate.api.v1.VideoService.PublishVideo:output_type -> streamgate.api.v1.Video
+	0,  // 85: streamgate.api.v1.VideoService.UnpublishVideo:output_type -> streamgate.api.v1.Video
+	32, // 86: streamgate.api.v1.VideoService.ReplaceFile:output_type -> streamgate.api.v1.ReplaceFileResponse
+	0,  // 87: streamgate.api.v1.VideoService.DropPreviousFiles:output_type -> streamgate.api.v1.Video
+	24, // 88: streamgate.api.v1.VideoService.ListEarlierFiles:output_type -> streamgate.api.v1.ListEarlierFilesResponse
+	0,  // 89: streamgate.api.v1.VideoService.UndoFileChange:output_type -> streamgate.api.v1.Video
+	0,  // 90: streamgate.api.v1.VideoService.KeepFile:output_type -> streamgate.api.v1.Video
+	0,  // 91: streamgate.api.v1.VideoService.ReleaseFile:output_type -> streamgate.api.v1.Video
+	0,  // 92: streamgate.api.v1.VideoService.TrimVideo:output_type -> streamgate.api.v1.Video
+	0,  // 93: streamgate.api.v1.VideoService.ClipVideo:output_type -> streamgate.api.v1.Video
+	0,  // 94: streamgate.api.v1.VideoService.MakeTrailer:output_type -> streamgate.api.v1.Video
+	35, // 95: streamgate.api.v1.VideoService.GetProgress:output_type -> streamgate.api.v1.Progress
+	35, // 96: streamgate.api.v1.VideoService.WatchProgress:output_type -> streamgate.api.v1.Progress
+	37, // 97: streamgate.api.v1.VideoService.ListJobs:output_type -> streamgate.api.v1.ListJobsResponse
+	41, // 98: streamgate.api.v1.VideoService.StartPreview:output_type -> streamgate.api.v1.Preview
+	78, // [78:99] is the sub-list for method output_type
+	57, // [57:78] is the sub-list for method input_type
+	57, // [57:57] is the sub-list for extension type_name
+	57, // [57:57] is the sub-list for extension extendee
+	0,  // [0:57] is the sub-list for field type_name
 }
 
 func init() { file_streamgate_api_v1_video_proto_init() }
@@ -3511,22 +4103,25 @@ func file_streamgate_api_v1_video_proto_init() {
 	file_streamgate_api_v1_video_proto_msgTypes[2].OneofWrappers = []any{}
 	file_streamgate_api_v1_video_proto_msgTypes[3].OneofWrappers = []any{}
 	file_streamgate_api_v1_video_proto_msgTypes[5].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_proto_msgTypes[10].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_proto_msgTypes[11].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[6].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[7].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[9].OneofWrappers = []any{}
 	file_streamgate_api_v1_video_proto_msgTypes[12].OneofWrappers = []any{}
 	file_streamgate_api_v1_video_proto_msgTypes[13].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_proto_msgTypes[21].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_proto_msgTypes[22].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[14].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[15].OneofWrappers = []any{}
 	file_streamgate_api_v1_video_proto_msgTypes[28].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_proto_msgTypes[30].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_proto_msgTypes[39].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[29].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[35].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[37].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[46].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_video_proto_rawDesc), len(file_streamgate_api_v1_video_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   41,
+			NumMessages:   48,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

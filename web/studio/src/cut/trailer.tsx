@@ -132,9 +132,10 @@ function Opening({ film, label, make }: { film: Video; label: string; make: (sec
         {seconds !== undefined && (
           <ConfirmButton
             label={label}
-            question={t('Everybody will be able to watch “{title}” up to {time}, without a pass.', {
+            question={t('Everybody will be able to watch “{title}” up to {time} of {whole}, without a pass.', {
               title: film.title,
               time: clock(seconds),
+              whole: clock(length),
             })}
             yes={t('Make the trailer')}
             does={() => make(seconds)}

@@ -11,6 +11,7 @@ import { duration, type Video } from '../types';
 import { ConfirmButton, Fault } from '../ui/bits';
 import { useAct } from '../use';
 import { Choice } from '../video/choice';
+import { canKeep, KeepChoice, tracingWarning } from '../video/earlier';
 import { NextFile } from '../video/replace';
 import type { SectionProps } from '../video/section';
 import { canBeCut, Frames } from './frames';
@@ -30,7 +31,10 @@ export function Trim(part: SectionProps): JSX.Element {
     return (
       <>
         {trimming && v.replaced && (
-          <p role="status">{t('The video is now {length} long.', { length: clock(duration(v)) })}</p>
+          <p role="status">
+            {t('The video is now {length} long.', { length: clock(duration(v)) })}{' '}
+            {v.previous && !v.replaced.restored_file && t('You can undo this under “The file”.')}
+          </p>
         )}
         <p class="buttons up1">
           <button type="button" onClick={() => setOpen(true)}>
@@ -60,11 +64,21 @@ function problemOf(frames: Frames, first: number | undefined, end: number | unde
   return end - first < Math.round(frames.rate) ? t('Keep at least one second.') : '';
 }
 
+/** What becomes of the old file after a trim. */
+function aboutOldFile(v: Video, drops: boolean, keeps: boolean): string {
+  if (drops && v.traced) return t('You cannot undo this, and copies of the old file cannot be traced afterwards.');
+  if (drops) return t('You cannot undo this.');
+  if (keeps) return `${tracingWarning(v, keeps)} ${t('You can undo the trim.')}`;
+  return `${t('You can undo this for a day.')} ${tracingWarning(v, keeps)}`.trim();
+}
+
 function Editor({ video: v, save, started }: SectionProps & { started: (record: string) => void }): JSX.Element {
   const frames = new Frames(v);
   const [from, setFrom] = useState(frames.textOf(0));
   const [until, setUntil] = useState(frames.textOf(frames.count));
   const [dropPrevious, setDropPrevious] = useState(false);
+  const [wantsToKeep, setWantsToKeep] = useState(true);
+  const keeps = wantsToKeep && canKeep(v) && !dropPrevious;
   const act = useAct();
   const [first, end] = [frames.typed(from), frames.typed(until)];
   const problem = problemOf(frames, first, end);
@@ -72,7 +86,8 @@ function Editor({ video: v, save, started }: SectionProps & { started: (record: 
   const isAll = first === 0 && end === frames.count;
   const trim = (): void =>
     void act.run(async () => {
-      const record = await call<Video>('POST', `/v1/videos/${v.id}:trim`, { ...range, drop_previous: dropPrevious });
+      const request = { ...range, drop_previous: dropPrevious, keep_previous: keeps };
+      const record = await call<Video>('POST', `/v1/videos/${v.id}:trim`, request);
       await save(async () => undefined); // loads the video, which now has a replacement
       started(record.id);
     });
@@ -95,14 +110,15 @@ function Editor({ video: v, save, started }: SectionProps & { started: (record: 
         set={setDropPrevious}
         title={t('Delete the old file right after trimming')}
       >
-        {t('Otherwise it is kept for a day, so that those who are watching can finish.')}
+        {t('Otherwise it is kept for a day, so that those who are watching can finish, and you can undo the trim.')}
       </Choice>
+      <KeepChoice video={v} on={keeps} disabled={act.busy || dropPrevious} set={setWantsToKeep} />
       <div class="buttons">
         {canCut ? (
           <ConfirmButton
             class="main"
             label={t('Trim the video')}
-            question={t('Cut off the rest for good? The link stays the same. Encoding again costs a little quality.')}
+            question={`${t('Keep {length} of {whole}? The link stays the same. Encoding again costs a little quality.', kept)} ${aboutOldFile(v, dropPrevious, keeps)}`}
             yes={t('Trim')}
             does={trim}
           />

@@ -1,7 +1,7 @@
 // Gives a video another file. It keeps its link, its rule and its viewers.
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { absent, call } from '../api';
+import { absent } from '../api';
 import { Notice, ConfirmButton } from '../ui/bits';
 import { AsSent } from '../live/recording';
 import { Continue } from '../upload/continue';
@@ -9,25 +9,13 @@ import { sentence } from '../errors';
 import { moment } from '../format';
 import { t } from '../lang';
 import { remove } from './actions';
+import { EarlierFiles } from './earlier';
 import { statusOf, useProgress } from './status';
 import { type Video, videoPath } from '../types';
 import { useUploads } from '../upload/uploads';
 import { useLoad } from '../use';
 import { ReplaceChoice } from './replacechoice';
 import type { SectionProps } from './section';
-
-/** Says how long the old file is kept, with a button that deletes it at once. */
-function Earlier({ video: v, save }: SectionProps): JSX.Element | null {
-  const until = v.previous?.at(-1)?.until;
-  if (!until) return null;
-  const drop = (): void => void save(() => call<Video>('POST', `/v1/videos/${v.id}:dropPrevious`, {}));
-  return (
-    <>
-      <p class="note up2">{t('The old file is kept until {when}, only for viewers who had started it.', { when: moment(until) })}</p>
-      <p class="up1"><ConfirmButton label={t('Delete the old file now')} question={t('Delete the old file for good? Its viewers switch to the new one. A thumbnail that you took from it stays until you choose another.')} yes={t('Delete')} does={drop} /></p>
-    </>
-  );
-}
 
 /** Warns that a gate applies to the old file while the new one is not ready. */
 export function OldFileWarning({ video: v }: { video: Video }): JSX.Element | null {
@@ -42,7 +30,7 @@ export function OldFileWarning({ video: v }: { video: Video }): JSX.Element | nu
 
 /** The controls for replacing the file. */
 export function Replace(part: SectionProps): JSX.Element {
-  return <><NextFile {...part} /><Earlier {...part} /></>;
+  return <><NextFile {...part} /><EarlierFiles {...part} /></>;
 }
 
 /** A button for another file, or how far that file is. */

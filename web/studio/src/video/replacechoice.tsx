@@ -11,16 +11,17 @@ import { type Caption, duration } from '../types';
 import { metadataOf, type Options, UploadOptions } from '../upload/options';
 import { send } from '../upload/uploads';
 import { useAct } from '../use';
+import { canKeep, KeepChoice, tracingWarning } from './earlier';
 import { lengthOf } from './filelength';
 import type { SectionProps } from './section';
 
 const sameLength = 1; // seconds, as the origin counts it
 
 /** Asks the origin where the new file goes, and sends it there. */
-async function replace(video: string, file: File, options: Options): Promise<undefined> {
+async function replace(video: string, file: File, options: Options, keeps: boolean): Promise<undefined> {
   const made = await call<{ video: string; metadata: Record<string, string> }>(
     'POST',
-    `/v1/videos/${video}:replace`,
+    `/v1/videos/${video}:replace${keeps ? '?keep_previous=true' : ''}`,
     {},
   );
   await send([file], { video: made.video, metadata: { ...made.metadata, ...metadataOf(options) } });
@@ -30,16 +31,19 @@ export function ReplaceChoice({ video: v, save, busy }: SectionProps): JSX.Eleme
   const [options, setOptions] = useState<Options>({ sound: '' });
   const check = useAct();
   const [asked, setAsked] = useState<{ file: File; length: number; tracks: number }>();
+  const [wantsToKeep, setWantsToKeep] = useState(true);
+  const keeps = wantsToKeep && canKeep(v);
   const chapters = v.chapters ?? [];
   const start = (file: File): void => {
     setAsked(undefined);
-    void save(() => replace(v.id, file, options));
+    void save(() => replace(v.id, file, options, keeps));
   };
+  const fits = (length: number): boolean => length > 0 && Math.abs(length - duration(v)) <= sameLength;
   const choose = async (file: File): Promise<void> => {
     const tracks =
       (await call<{ captions: Caption[] | null }>('GET', `/v1/videos/${v.id}/captions`)).captions?.length ?? 0;
     const length = tracks + chapters.length > 0 ? await lengthOf(file) : duration(v);
-    if (length > 0 && Math.abs(length - duration(v)) <= sameLength) start(file);
+    if (fits(length) && !v.traced) start(file);
     else setAsked({ file, length, tracks });
   };
   if (!asked) {
@@ -57,7 +61,7 @@ export function ReplaceChoice({ video: v, save, busy }: SectionProps): JSX.Eleme
         <Fault error={check.error} />
         <p class="note up1">
           {t(
-            'Viewers get the new file as soon as it is ready. The old one is deleted after its viewers have had time to finish.',
+            'Viewers get the new file as soon as it is ready. For a day, its viewers can finish the old one, and you can undo the change.',
           )}{' '}
           {t('The link, the rule, the title, captions, chapters and a thumbnail that you chose all stay.')}
         </p>
@@ -66,15 +70,19 @@ export function ReplaceChoice({ video: v, save, busy }: SectionProps): JSX.Eleme
   }
   const { file, length, tracks } = asked;
   const late = chapters.filter((c) => length > 0 && c.start >= length).map((c) => `“${c.title}”`);
-  const title =
+  const differs = !fits(length);
+  const aboutLength =
     length > 0
       ? t('The new file lasts {next}, the old one {now}', { next: clock(length), now: clock(duration(v)) })
       : t('The new file may have another length');
+  const title = differs ? aboutLength : t('Replace the file of a traced video?');
   return (
     <div class="notice up2" role="alertdialog" aria-label={title}>
       <div>
         <b>{title}</b>
-        {tracks > 0 && <p>{t('Your captions are kept and stay visible. Check afterwards that they still fit.')}</p>}
+        {differs && tracks > 0 && (
+          <p>{t('Your captions are kept and stay visible. Check afterwards that they still fit.')}</p>
+        )}
         {late.length > 0 && (
           <p>
             {t('Your chapters are kept, but viewers will not see those after the new end: {names}.', {
@@ -82,9 +90,11 @@ export function ReplaceChoice({ video: v, save, busy }: SectionProps): JSX.Eleme
             })}
           </p>
         )}
-        {late.length === 0 && chapters.length > 0 && (
+        {differs && late.length === 0 && chapters.length > 0 && (
           <p>{t('Your chapters are kept. Check afterwards that they still fit.')}</p>
         )}
+        {v.traced && <p>{tracingWarning(v, keeps)}</p>}
+        <KeepChoice video={v} on={keeps} disabled={busy} set={setWantsToKeep} />
         <div class="buttons">
           <button type="button" onClick={() => start(file)}>
             {t('Replace the file')}

@@ -1,0 +1,92 @@
+// Package earlier has the commands about the files that a trim or a replacement has replaced, and the warnings of the
+// commands that replace or delete a file. The origin decides what is possible.
+package earlier
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/streamgate/streamgate/internal/cli/kit"
+	"github.com/streamgate/streamgate/internal/client"
+	"github.com/streamgate/streamgate/internal/media/chapterlist"
+	"github.com/streamgate/streamgate/internal/model"
+)
+
+// Files returns the earlier files of a video, newest first.
+func Files(ctx context.Context, c *client.Client, id string) ([]model.FileStatus, error) {
+	var list struct{ Files []model.FileStatus }
+	err := c.Call(ctx, http.MethodGet, client.Path("/v1/videos/%s/earlier_files", id), nil, &list)
+	return list.Files, err
+}
+
+// Describe says what a creator can still do with an earlier file of a video, and until when.
+func Describe(id model.VideoID, f model.FileStatus) string {
+	possible := "can be brought back"
+	if f.Kept {
+		possible = "is kept: it can be traced and brought back"
+	} else if f.Traced {
+		possible = "can be traced and brought back"
+	}
+
+	command := "streamgate video undo " + string(id)
+	if !f.IsDefault {
+		command += fmt.Sprintf(" --file %d", f.File)
+	}
+	return fmt.Sprintf("%s %s until %s: %s", name(f), possible, date(f.StoredUntil), command)
+}
+
+func name(f model.FileStatus) string {
+	return fmt.Sprintf("file %d (%s)", f.File, chapterlist.RoundedClock(f.Seconds))
+}
+
+func date(t time.Time) string { return t.Local().Format(time.DateTime + " MST") }
+
+// KeepFlag adds --keep-previous to a command that replaces a file.
+func KeepFlag(cmd *cobra.Command, keep *bool) {
+	cmd.Flags().BoolVar(keep, "keep-previous", false, "keep the replaced file of a traced video for 400 days, so that its copies can be traced")
+}
+
+// TracingWarning says what replacing the file of v means for tracing, unless the creator keeps that file.
+func TracingWarning(v model.Video, keep bool) []string {
+	if !v.Traced || keep {
+		return nil
+	}
+	return []string{"This video is traced. Copies of its current file can be traced only while that file is stored, " +
+		"which is a day at most. To keep it, pass --keep-previous, or run in time: streamgate video keep-previous " + string(v.ID)}
+}
+
+// DropWarning says what deleting the earlier files of v ends.
+func DropWarning(files []model.FileStatus) (lines []string) {
+	for _, f := range files {
+		switch {
+		case f.Kept:
+		case f.Traced:
+			lines = append(lines, fmt.Sprintf("This deletes %s. It cannot be brought back, and its copies cannot be traced afterwards.", name(f)))
+		default:
+			lines = append(lines, fmt.Sprintf("This deletes %s. It cannot be brought back afterwards.", name(f)))
+		}
+	}
+	return lines
+}
+
+// post makes a change, and prints the changed video if the caller wants JSON.
+func post(cmd *cobra.Command, api *kit.API, c *client.Client, path string, body any) (model.Video, error) {
+	var answer json.RawMessage
+	var v model.Video
+	if err := c.Call(cmd.Context(), http.MethodPost, path, body, &answer); err != nil {
+		return v, err
+	}
+	if err := json.Unmarshal(answer, &v); err != nil {
+		return v, err
+	}
+
+	if api.JSON {
+		return v, kit.PrintJSON(cmd.OutOrStdout(), answer)
+	}
+	return v, nil
+}
