@@ -822,7 +822,7 @@ benchmarks:
       test/bench/run.sh transcode -footage test/artifacts/footage $FLAGS
 
   - name: bench-trace
-    about: ordinary copies of a traced film among 100,000 viewers, and memory for a long copy; RUN=Copies or Memory
+    about: ordinary copies of a traced film among 100,000 viewers, and memory for a long copy; RUN=Copies, Copies/Slides or Memory
     needs: [setup, setup-browser, build]
     run: |
       test/bench/transcode/footage.sh test/artifacts/footage

@@ -35,10 +35,15 @@ func encode(t *testing.T, crf string, args ...string) string {
 
 func newFilm(t *testing.T, picture string) film {
 	t.Helper()
+	return filmOf(t, encode(t, "12", "-f", "lavfi", "-i", picture))
+}
+
+func filmOf(t *testing.T, source string) film {
+	t.Helper()
 	dir := t.TempDir()
 	v, err := traced.New(t.Context(), dir)
 	noError(t, err)
-	f := film{v, encode(t, "12", "-f", "lavfi", "-i", picture), filepath.Join(dir, "first.mp4"), filepath.Join(dir, "second.mp4")}
+	f := film{v, source, filepath.Join(dir, "first.mp4"), filepath.Join(dir, "second.mp4")}
 	noError(t, v.Package(t.Context(), f.source, ladder.Config{Segment: 1, KeyWindow: 1}))
 	noError(t, v.Save(t.Context(), viewer(0), f.first), v.Save(t.Context(), viewer(1), f.second))
 	return f

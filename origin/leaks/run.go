@@ -15,6 +15,9 @@ import (
 	"github.com/streamgate/streamgate/origin/media/detect"
 )
 
+// decodeShare is the part of the work that decoding the copy is reported as.
+const decodeShare = 0.3
+
 // run is the life of a job. Its context ends when it is cancelled.
 func (s *Service) run(ctx context.Context, j *job) {
 	defer s.forget(j)
@@ -54,7 +57,7 @@ func (s *Service) trace(ctx context.Context, j *job, video model.VideoID) (Verdi
 		return Verdict{}, ctx.Err()
 	}
 	s.update(j, func(t *Trace) { t.State = Reading })
-	m, err := s.tracedFile(ctx, video)
+	h, err := s.historyOf(ctx, video)
 	if err != nil {
 		return Verdict{}, err
 	}
@@ -65,18 +68,53 @@ func (s *Service) trace(ctx context.Context, j *job, video model.VideoID) (Verdi
 	if source.Card != nil {
 		return Verdict{}, fault.New(op, fault.Unsupported, "the copy has only sound, and the mark is in the picture")
 	}
-	windows, err := s.cfg.Detector.Read(ctx, m, detect.Copy{Path: j.path(), Source: source, Dir: j.dir}, func(share float64) {
-		s.update(j, func(t *Trace) { t.Percent = int(99 * share) })
-	})
+
+	frames, err := s.cfg.Detector.Decode(ctx, detect.Copy{Path: j.path(), Source: source, Dir: j.dir}, s.reporter(j, 0, decodeShare))
 	if err != nil {
 		return Verdict{}, fault.Wrap(op, err)
 	}
-	verdict, err := s.compare(ctx, m, windows)
-	return verdict, fault.Wrap(op, err)
+	defer frames.Close()
+
+	best, err := s.readFiles(ctx, j, frames, h.files)
+	if err != nil {
+		return Verdict{}, fault.Wrap(op, err)
+	}
+	return h.explain(best), nil
+}
+
+// readFiles compares a copy with each file in turn, until it names somebody.
+func (s *Service) readFiles(ctx context.Context, j *job, frames *detect.Frames, files []file) (best finding, err error) {
+	share := (1 - decodeShare) / float64(len(files))
+	for i, f := range files {
+		windows, err := s.cfg.Detector.Read(ctx, f.Manifest, frames, s.reporter(j, decodeShare+float64(i)*share, share))
+		if err != nil {
+			return best, err
+		}
+		verdict, err := s.compare(ctx, f.Manifest, windows, len(files))
+		if err != nil {
+			return best, err
+		}
+
+		found := finding{verdict, f}
+		if i == 0 || found.isBetterThan(best) {
+			best = found
+		}
+		if len(best.Matches) > 0 {
+			break
+		}
+	}
+	return best, nil
+}
+
+// reporter returns the function that shows the progress of a step, given the shares of the work before it and in it.
+func (s *Service) reporter(j *job, before, share float64) func(done float64) {
+	return func(done float64) {
+		s.update(j, func(t *Trace) { t.Percent = int(99 * (before + share*done)) })
+	}
 }
 
 // compare holds what a copy shows against the sequence of each viewer.
-func (s *Service) compare(ctx context.Context, m *model.Manifest, windows []detect.Window) (Verdict, error) {
+func (s *Service) compare(ctx context.Context, m *model.Manifest, windows []detect.Window, files int) (Verdict, error) {
 	lineup, err := NewLineup(windows, func(window int) (variant.Window, error) {
 		stored, err := s.cfg.Detector.Keys.Key(ctx, m.Video, window)
 		return variant.Of(stored), err
@@ -93,7 +131,7 @@ func (s *Service) compare(ctx context.Context, m *model.Manifest, windows []dete
 		}
 		return nil
 	})
-	return lineup.Verdict(m.Renditions[0].Segments[0].Duration * time.Duration(m.KeyWindow)), err
+	return lineup.Verdict(m.Renditions[0].Segments[0].Duration*time.Duration(m.KeyWindow), files), err
 }
 
 // audit writes a line for each wallet that is named, or one with the reason why none is.

@@ -1,8 +1,8 @@
 // Package leaks names the wallet that a leaked copy of a traced video came from (decision 107).
 //
-// A trace receives the copy in pieces (receive.go), waits for its turn, has it probed and read (origin/media/detect), and
-// compares the result with the sequence of each recorded viewer (verdict.go). The copy is deleted when the trace ends in any
-// way. Traces are only in memory, so a restart ends them.
+// A trace receives the copy in pieces (receive.go), waits for its turn, and has it probed. For each stored file of the
+// video (files.go), it reads the mark (origin/media/detect), and compares that with the sequence of each recorded viewer
+// (verdict.go). The copy is deleted when the trace ends in any way. Traces are only in memory, so a restart ends them.
 package leaks
 
 import (
@@ -55,6 +55,7 @@ type Trace struct {
 // Catalog has the videos, their viewers and the audit log; *catalog.Catalog implements it.
 type Catalog interface {
 	Get(ctx context.Context, id model.VideoID) (model.Video, error)
+	EarlierFiles(ctx context.Context, v model.Video) ([]catalog.EarlierFile, error)
 	Viewers(ctx context.Context, video model.VideoID, take func([]model.Wallet) error) error
 	Append(ctx context.Context, lines ...catalog.Line) error
 }
@@ -131,7 +132,7 @@ func (s *Service) Run(ctx context.Context) error {
 // Start begins a trace whose copy has this size. Actor is who asks.
 func (s *Service) Start(ctx context.Context, video model.VideoID, size int64, actor string) (Trace, error) {
 	const op = "origin/leaks.Start"
-	if _, err := s.tracedFile(ctx, video); err != nil {
+	if _, err := s.historyOf(ctx, video); err != nil {
 		return Trace{}, err
 	}
 	if size < 1 {
@@ -175,21 +176,6 @@ func (s *Service) checkRoomForJob() error {
 		return fault.New(op, fault.TooMany, "%d copies were traced within an hour: try again later", len(s.jobs))
 	}
 	return nil
-}
-
-// tracedFile returns the file that copies of a video are compared with.
-func (s *Service) tracedFile(ctx context.Context, id model.VideoID) (*model.Manifest, error) {
-	const op = "origin/leaks.tracedFile"
-	v, err := s.cfg.Catalog.Get(ctx, id)
-	switch {
-	case err != nil:
-		return nil, fault.Wrap(op, err)
-	case !v.HasTracedFile():
-		return nil, fault.New(op, fault.Conflict, "the video's file was uploaded without tracing, so its copies have no mark")
-	case v.Manifest == nil:
-		return nil, fault.New(op, fault.Conflict, "the video is %s: trace the copy once its file is ready", v.State)
-	}
-	return v.Manifest, nil
 }
 
 func (s *Service) find(video model.VideoID, id string) (*job, error) {

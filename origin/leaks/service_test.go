@@ -15,6 +15,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/leaks"
 )
 
@@ -28,6 +29,10 @@ type origin struct {
 
 func (*origin) Get(_ context.Context, id model.VideoID) (model.Video, error) {
 	return model.Video{Manifest: &model.Manifest{Traced: id == "traced"}}, nil
+}
+
+func (*origin) EarlierFiles(context.Context, model.Video) ([]catalog.EarlierFile, error) {
+	return nil, nil
 }
 
 type prober struct{}

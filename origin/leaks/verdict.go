@@ -15,6 +15,9 @@ import (
 // A wallet's variants are pseudorandom, and secret from everybody who has not watched with it. So whatever a copy shows,
 // and however it was damaged or mixed, an innocent wallet agrees with each bit that was read like a fair coin. That
 // makes the stated chance exact, and independent of how well origin/media/detect reads.
+//
+// Each file of a video is another set of coins, so the chance is multiplied by their number. Speeds and turns are not:
+// the detector chooses among them without knowing a wallet. They are counted too, as a margin, if a copy has needed them.
 
 const (
 	// MaxChance is the limit for the chance that any innocent viewer agrees with a copy as well as a wallet that is named.
@@ -48,6 +51,8 @@ type Verdict struct {
 	BitsRead   int `json:"bits_read"`   // those of them whose variant is clear
 	BitsNeeded int `json:"bits_needed"` // to name one of the viewers, if none is wrong
 }
+
+func (v Verdict) isMostlyUnread() bool { return 4*v.BitsRead < v.BitsShown }
 
 // Match is a wallet that a copy came from.
 type Match struct {
@@ -115,13 +120,17 @@ func (l *Lineup) Compare(wallet model.Wallet) float64 {
 	return l.tails[wrong]
 }
 
-// Verdict decides after all viewers are compared. Window is the playing time of one bit.
-func (l *Lineup) Verdict(window time.Duration) Verdict {
-	audience := float64(max(1, l.viewers))
+// Verdict decides after all viewers are compared. Window is the playing time of one bit, and files is how many the copy
+// may be compared with.
+func (l *Lineup) Verdict(window time.Duration, files int) Verdict {
+	changes := changesOf(l.windows)
+	tries := float64(max(1, l.viewers) * files * changes.searches())
 	v := Verdict{Matches: []Match{}, Viewers: l.viewers, BitsShown: len(l.windows), BitsRead: len(l.bits),
-		BitsNeeded: int(math.Log2(audience/MaxChance)) + 1}
+		BitsNeeded: int(math.Log2(tries/MaxChance)) + 1, Notes: changes.notes()}
+
 	for _, m := range l.close {
-		if m.Chance *= audience; m.Chance < MaxChance {
+		m.Chance *= tries
+		if m.Chance < MaxChance {
 			v.Matches = append(v.Matches, m)
 		}
 	}
@@ -132,24 +141,28 @@ func (l *Lineup) Verdict(window time.Duration) Verdict {
 	return v
 }
 
+const restoreSpeed = "If it plays at a speed that the player's menu does not have, restore the normal speed, and trace it again"
+
 func (l *Lineup) whyNobody(v Verdict, window time.Duration) (reason, detail string) {
 	seconds := func(bits int) int { return int(math.Round(float64(bits) * window.Seconds())) }
-	isMostlyUnread := 4*v.BitsRead < v.BitsShown
 	hasLostTooMany := v.BitsShown >= v.BitsNeeded && v.BitsRead < v.BitsNeeded
 	// A clean copy from one viewer is readable almost everywhere. An average of two has gaps where they differ, and
 	// misread gaps can keep both viewers from matching.
 	isAverage := l.isClean() && 5*(v.BitsShown-v.BitsRead) > v.BitsShown
 	switch {
 	case v.BitsShown == 0:
-		return AnotherVideo, "the copy does not show the current file of this video, or is changed beyond recognition"
-	case isMostlyUnread && l.isClean():
-		return NoMark, "the copy shows this video without a mark: it may come from your original, or be mixed from several copies"
-	case isMostlyUnread || hasLostTooMany:
+		return AnotherVideo, "the copy was not found in this video: check that it is not of another one. " +
+			"If the picture is small or tilted in it, crop and straighten it. " + restoreSpeed
+	case v.isMostlyUnread() && l.isClean():
+		return NoMark, "the copy looks like this video, but lacks its mark: it may come from your original, or from another video " +
+			"that looks alike, or be mixed from several copies. " + restoreSpeed
+	case v.isMostlyUnread() || hasLostTooMany:
 		return TooDamaged, fmt.Sprintf("the mark is readable in %d of the copy's %d seconds, and %d are needed. "+
-			"It is too damaged, or the average of two copies: look for a better or a longer one",
-			seconds(v.BitsRead), seconds(v.BitsShown), seconds(v.BitsNeeded))
+			"It is too damaged, or the average of two copies: look for a better or a longer one. %s",
+			seconds(v.BitsRead), seconds(v.BitsShown), seconds(v.BitsNeeded), restoreSpeed)
 	case v.BitsRead < v.BitsNeeded:
-		return TooShort, fmt.Sprintf("the copy shows %d seconds of the video, and at least %d are needed", seconds(v.BitsShown), seconds(v.BitsNeeded))
+		return TooShort, fmt.Sprintf("the copy shows %d seconds of the video, and at least %d are needed: look for more of it",
+			seconds(v.BitsShown), seconds(v.BitsNeeded))
 	case l.tails[l.fewest]*float64(v.Viewers) < promising && v.Viewers > 0:
 		return TooShort, "the mark has errors, as when two viewers splice their copies: a longer copy is needed to be sure"
 	case isAverage && v.Viewers > 0:

@@ -7,6 +7,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -49,7 +50,7 @@ func judge(t *testing.T, windows []detect.Window, guilty int) leaks.Verdict {
 			chances = append(chances, chance)
 		}
 	}
-	v := lineup.Verdict(4 * time.Second)
+	v := lineup.Verdict(4*time.Second, 1)
 	for _, m := range v.Matches {
 		if int(binary.BigEndian.Uint32(m.Wallet[16:])) >= guilty {
 			t.Errorf("the innocent wallet %s is named, with the chance %g", m.Wallet, m.Chance)
@@ -70,7 +71,7 @@ func judge(t *testing.T, windows []detect.Window, guilty int) leaks.Verdict {
 // shows returns a copy of that many windows, with the variants that choose returns. It returns false for an unreadable one.
 func shows(windows int, choose func(window int) (model.Variant, bool)) (out []detect.Window) {
 	for n := range windows {
-		w := detect.Window{Number: n, Noise: 0.8}
+		w := detect.Window{Number: n, Noise: 0.8, Speed: 1}
 		if v, ok := choose(n); ok {
 			w.Score = 12 - 24*float64(v)
 		}
@@ -125,5 +126,37 @@ func TestTheChanceIsThatOfTheWholeAudience(t *testing.T) {
 	want := audience * (1 + 50) / math.Exp2(50)
 	if len(v.Matches) != 1 || v.Matches[0].BitsWrong != 1 || math.Abs(v.Matches[0].Chance/want-1) > 1e-9 || v.BitsNeeded != 35 {
 		t.Errorf("%+v, want one wrong bit and the chance %g", v, want)
+	}
+}
+
+func TestTheChanceCountsEveryAddedSearch(t *testing.T) {
+	for _, c := range []struct {
+		name                  string
+		speed                 float64
+		turn, files, searches int
+		note                  string
+	}{
+		{"another speed", 1.5, 0, 1, 7, "The mark was found at 1.5 times the normal speed."},
+		{"a turn", 1, 90, 1, 4, "The picture is turned by 90° clockwise."},
+		{"two earlier files", 1, 0, 3, 3, ""},
+		{"all of these", 0.5, 270, 3, 84, "The mark was found at 0.5 times the normal speed. The picture is turned by 270° clockwise."},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			windows := shows(50, func(w int) (model.Variant, bool) { return traced.Gets(viewer(0), w), true })
+			windows[49].Speed, windows[49].Turn = c.speed, c.turn
+			lineup, err := leaks.NewLineup(windows, traced.Secret)
+			noError(t, err)
+			lineup.Compare(viewer(0))
+			lineup.Compare(viewer(1))
+
+			v := lineup.Verdict(4*time.Second, c.files)
+			want := 2 * float64(c.searches) / math.Exp2(50)
+			if len(v.Matches) != 1 || math.Abs(v.Matches[0].Chance/want-1) > 1e-9 || strings.Join(v.Notes, " ") != c.note {
+				t.Errorf("%+v, want the chance %g and the notes %q", v, want, c.note)
+			}
+			if needed := int(math.Ceil(math.Log2(2e6 * float64(c.searches)))); v.BitsNeeded != needed {
+				t.Errorf("%d bits are needed, want %d", v.BitsNeeded, needed)
+			}
+		})
 	}
 }

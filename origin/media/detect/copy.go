@@ -38,8 +38,8 @@ func toGrey(filters string, s size) []string {
 	return []string{"-vf", filters, "-fps_mode", "passthrough", "-f", "rawvideo", "pipe:1"}
 }
 
-// copyFrames are the frames of a copy, in a file.
-type copyFrames struct {
+// Frames are the frames of a copy, in a file.
+type Frames struct {
 	size
 	file    *os.File
 	bytes   int64
@@ -47,33 +47,34 @@ type copyFrames struct {
 	written func(share float64)
 }
 
-// decodeCopy writes the frames of a copy to a file in its folder. The caller closes that.
-func decodeCopy(ctx context.Context, box Runner, c Copy, progress func(share float64)) (*copyFrames, error) {
-	const op = "origin/media/detect.decodeCopy"
+// Decode writes the frames of the first MaxLength of a copy to a file in its folder. The caller closes them.
+func (d Detector) Decode(ctx context.Context, c Copy, progress func(share float64)) (*Frames, error) {
+	const op = "origin/media/detect.Decode"
 	file, err := os.OpenFile(filepath.Join(c.Dir, "frames"), os.O_CREATE|os.O_TRUNC|os.O_RDWR, 0o600)
 	if err != nil {
 		return nil, fault.As(op, fault.Unavailable, err)
 	}
-	out := &copyFrames{size: copySize(c.Source), file: file, limit: Room(c.Source), written: progress}
+	out := &Frames{size: copySize(c.Source), file: file, limit: Room(c.Source), written: progress}
 	args := slices.Concat([]string{"-hide_banner", "-nostdin", "-v", "error", "-threads", "1"}, probe.Flags(),
 		[]string{"-f", c.Source.Demuxer, "-i", sandbox.SourcePath, "-map", fmt.Sprintf("0:V:%d", c.Source.Picture),
 			"-frames:v", strconv.FormatInt(out.limit/int64(out.area()), 10)},
 		toGrey(fmt.Sprintf("fps=%d,", copyRate), out.size))
 	// A copy in 4K can take as long as it plays.
 	limit := 10*time.Minute + 2*min(c.Source.Duration, MaxLength)
-	err = box.Run(ctx, sandbox.Job{Tool: sandbox.FFmpeg, Args: args, Source: c.Path, Stdout: out, Limits: sandbox.Limits{Wall: limit, CPU: limit}})
+	err = d.Sandbox.Run(ctx, sandbox.Job{Tool: sandbox.FFmpeg, Args: args, Source: c.Path, Stdout: out,
+		Limits: sandbox.Limits{Wall: limit, CPU: limit}})
 	if err == nil && out.count() == 0 {
 		err = fault.New(op, fault.Invalid, "the file has no picture that can be decoded")
 	}
 	if err != nil {
-		_ = file.Close() // nothing of it is used
+		out.Close()
 		return nil, fault.Wrap(op, err)
 	}
 	return out, nil
 }
 
 // Write takes ffmpeg's output.
-func (c *copyFrames) Write(p []byte) (int, error) {
+func (c *Frames) Write(p []byte) (int, error) {
 	const op = "origin/media/detect.Write"
 	c.bytes += int64(len(p))
 	if c.bytes > c.limit {
@@ -84,14 +85,39 @@ func (c *copyFrames) Write(p []byte) (int, error) {
 	return n, fault.As(op, fault.Unavailable, err)
 }
 
-func (c *copyFrames) count() int { return int(c.bytes / int64(c.area())) }
+// Close releases the file. Nothing is lost if that fails.
+func (c *Frames) Close() { _ = c.file.Close() }
 
-func (c *copyFrames) frame(n int) (picture, error) {
+func (c *Frames) count() int { return int(c.bytes / int64(c.area())) }
+
+func (c *Frames) grey(n int) ([]byte, error) {
 	grey := make([]byte, c.area())
-	if _, err := c.file.ReadAt(grey, int64(n)*int64(len(grey))); err != nil {
-		return picture{}, fault.As("origin/media/detect.frame", fault.Unavailable, err)
+	_, err := c.file.ReadAt(grey, int64(n)*int64(len(grey)))
+	return grey, fault.As("origin/media/detect.grey", fault.Unavailable, err)
+}
+
+func (c *Frames) frame(n int) (picture, error) {
+	grey, err := c.grey(n)
+	if err != nil {
+		return picture{}, err
 	}
 	return newPicture(c.size, grey, c.w), nil
+}
+
+// halfFrame returns a frame at half its width and height, both of which are even.
+func (c *Frames) halfFrame(n int) (picture, error) {
+	grey, err := c.grey(n)
+	if err != nil {
+		return picture{}, err
+	}
+
+	half := size{c.w / 2, c.h / 2}
+	means := make([]byte, half.area())
+	for i := range means {
+		at := 2 * (i/half.w*c.w + i%half.w)
+		means[i] = byte((int(grey[at]) + int(grey[at+1]) + int(grey[at+c.w]) + int(grey[at+c.w+1]) + 2) / 4)
+	}
+	return newPicture(half, means, half.w), nil
 }
 
 // span is the frames [first, end) of a copy.

@@ -14,11 +14,15 @@ const (
 	noiseRadius = 2
 	// leastNoise is the variance in levels that a pixel always counts as having, for rounding and for the mark itself.
 	leastNoise = 0.5
+	// leastShare is how much of the mark's strength must be left. On white, the mean of both variants differs from the
+	// original by up to 4 % of the mark, which a clean copy of that original would show.
+	leastShare = 0.05
 )
 
 // evidence is what the frames of one key window say about its variant.
 type evidence struct {
 	blocks []float64 // positive for A
+	full   float64   // the sum of the blocks if the copy had the whole mark of A
 	frames int
 	noise  float64 // sum over the frames
 }
@@ -30,7 +34,9 @@ func (e *evidence) merge(other *evidence) {
 	for i, b := range other.blocks {
 		e.blocks[i] += b
 	}
-	e.frames, e.noise = e.frames+other.frames, e.noise+other.noise
+	e.full += other.full
+	e.frames += other.frames
+	e.noise += other.noise
 }
 
 // score measures how well the blocks agree. One block cannot make it large, whatever it shows.
@@ -39,10 +45,41 @@ func (e *evidence) score() float64 {
 	for _, b := range e.blocks {
 		sum, squares = sum+b, squares+b*b
 	}
-	if squares == 0 {
+	if squares == 0 || math.Abs(sum) < leastShare*e.full {
 		return 0
 	}
 	return sum / math.Sqrt(squares)
+}
+
+// weighedRest returns what is left of a frame of the copy for the mark, with the weight of each pixel.
+func weighedRest(seen, plain plane, visible []bool) plane {
+	rest := unexplained(seen, plain, visible)
+	weights := weightsOf(rest, visible)
+	rest = detailOf(rest, weights)
+	for i, weight := range weights.px {
+		rest.px[i] *= weight
+	}
+	return rest
+}
+
+// scoreOf returns the score of a weighedRest for the mark of one frame. It is rougher than weigh, and much quicker.
+func (s stretch) scoreOf(rest plane, frame int) float64 {
+	a, b := s.grey(s.a, frame), s.grey(s.b, frame)
+	e := evidence{blocks: make([]float64, 0, rest.area()/blockSide/blockSide)}
+	for top := 0; top+blockSide <= rest.h; top += blockSide {
+		for left := 0; left+blockSide <= rest.w; left += blockSide {
+			var sum float32
+			for row := top; row < top+blockSide; row++ {
+				at := row*rest.w + left
+				px, ofA, ofB := (*[blockSide]float32)(rest.px[at:]), (*[blockSide]byte)(a[at:]), (*[blockSide]byte)(b[at:])
+				for i, v := range px {
+					sum += v * float32(int32(ofA[i])-int32(ofB[i]))
+				}
+			}
+			e.blocks = append(e.blocks, float64(sum))
+		}
+	}
+	return e.score()
 }
 
 // weigh compares a frame of the copy with that of the video without a mark, and with the mark of variant A.
@@ -55,6 +92,7 @@ func weigh(seen, plain, mark plane, visible []bool) *evidence {
 	var misses []float32
 	for i, weight := range weights.px {
 		e.blocks[i/seen.w/blockSide*columns+i%seen.w/blockSide] += float64(weight * rest.px[i] * mark.px[i])
+		e.full += float64(weight * mark.px[i] * mark.px[i])
 		if i%7 == 0 && visible[i] { // a sample is enough
 			misses = append(misses, rest.px[i]*rest.px[i])
 		}

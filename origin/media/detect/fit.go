@@ -8,32 +8,54 @@ type pair struct{ copy, video picture }
 // fitSteps limits the steps for each size of the grid.
 const fitSteps = 8
 
-// fit improves a view by Gauss–Newton steps on each grid in turn. A coarse grid finds a view that is far off, and a fine
-// one makes it exact.
-func fit(v view, pairs []pair, grids ...size) view {
-	for _, grid := range grids {
-		wanted := make([]plane, len(pairs))
-		for i, p := range pairs {
-			wanted[i] = p.video.seen(whole(), grid)
+// fit improves a view on each grid in turn. A coarse grid finds a view that is far off, and a fine one makes it exact.
+func fit(v view, c cover, pairs []pair, grids ...size) view {
+	for i, grid := range grids {
+		next := fitOn(grid, v, c, pairs)
+
+		// Of a slide with one line, a coarse grid shows too little to hold the view in place.
+		isLast := i == len(grids)-1
+		if isLast || likenessOn(grids[i+1], next, c, pairs) >= likenessOn(grids[i+1], v, c, pairs) {
+			v = next
 		}
-		for range fitSteps {
-			next, moved := fitStep(v, pairs, wanted)
-			if !next.isPlausible() {
-				return v
-			}
-			const settled = 0.01 // pixels
-			if v = next; moved*float64(grid.w) < settled {
-				break
-			}
+	}
+	return v
+}
+
+// likenessOn returns the sum of the pairs' correlations.
+func likenessOn(grid size, v view, c cover, pairs []pair) (sum float32) {
+	visible := c.around(v, grid)
+	for _, p := range pairs {
+		sum += dot(p.copy.seen(v, grid).standardized(visible), p.video.seen(whole(), grid).standardized(visible))
+	}
+	return sum
+}
+
+// fitOn improves a view by Gauss–Newton steps.
+func fitOn(grid size, v view, c cover, pairs []pair) view {
+	const settled = 0.01 // pixels
+	wanted := make([]plane, len(pairs))
+	for i, p := range pairs {
+		wanted[i] = p.video.seen(whole(), grid)
+	}
+
+	for range fitSteps {
+		next, moved := fitStep(v, c, pairs, wanted)
+		if !next.isPlausible() {
+			break
+		}
+		v = next
+		if moved*float64(grid.w) < settled {
+			break
 		}
 	}
 	return v
 }
 
 // fitStep returns a better view, and about how far it has moved, as a share of the picture.
-func fitStep(v view, pairs []pair, wanted []plane) (next view, moved float64) {
+func fitStep(v view, c cover, pairs []pair, wanted []plane) (next view, moved float64) {
 	grid := wanted[0].size
-	visible := v.visible(grid)
+	visible := c.around(v, grid)
 	equations := newLeastSquares(6)
 	for k, p := range pairs {
 		got, want := p.copy.seen(v, grid).standardized(visible), wanted[k].standardized(visible)
@@ -43,9 +65,9 @@ func fitStep(v view, pairs []pair, wanted []plane) (next view, moved float64) {
 			if !isVisible || !visible[i-1] || !visible[i+1] || !visible[i-grid.w] || !visible[i+grid.w] {
 				continue
 			}
-			gotX, gotY := got.slope(i)
-			wantX, wantY := want.slope(i)
-			du, dv := float64(gotX+wantX)/2*float64(grid.w), float64(gotY+wantY)/2*float64(grid.h)
+			// The slopes are the video's. With those of the copy, the edges of whatever covers it would pull at the view.
+			dx, dy := want.slope(i)
+			du, dv := float64(dx)*float64(grid.w), float64(dy)*float64(grid.h)
 			u, w := grid.centre(i)
 			miss := float64(want.px[i] - got.px[i])
 			equations.add(miss, 1/(usual+miss*miss), du, du*u, du*w, dv, dv*u, dv*w)

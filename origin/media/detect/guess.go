@@ -7,6 +7,14 @@ type box struct{ left, top, right, bottom float64 }
 
 func (b box) mirrored() box { return box{1 - b.right, b.top, 1 - b.left, b.bottom} }
 
+// turnedBack returns the box after its picture is turned anticlockwise by some quarters.
+func (b box) turnedBack(quarters int) box {
+	for range quarters {
+		b = box{b.top, 1 - b.right, b.bottom, 1 - b.left}
+	}
+	return b
+}
+
 // fitting returns the view of a copy that shows one box of the video in another of its own.
 func fitting(ofVideo, ofCopy box) view {
 	w := (ofCopy.right - ofCopy.left) / (ofVideo.right - ofVideo.left)
@@ -14,11 +22,11 @@ func fitting(ofVideo, ofCopy box) view {
 	return view{x: ofCopy.left + (0.5-ofVideo.left)*w, xu: w, y: ofCopy.top + (0.5-ofVideo.top)*h, yv: h}
 }
 
-// guesses returns views to start from, given some frames of the video and of the copy. Shape is the video's aspect ratio
-// divided by the copy's.
-func guesses(ofVideo, ofCopy []plane, shape float64) []view {
-	all := box{0, 0, 1, 1}
-	moving, lit := boxOf(ofCopy, changes), boxOf(ofCopy, differsFromCorner)
+// guesses returns views to start from, given some frames of the video and of the copy. They take the copy for turned
+// clockwise by some quarters. The first is the whole picture.
+func guesses(ofVideo, ofCopy []plane, s shapes, quarters int) []view {
+	all, shape := box{0, 0, 1, 1}, s.ratio(quarters)
+	moving, lit := boxOf(ofCopy, changes).turnedBack(quarters), boxOf(ofCopy, differsFromCorner).turnedBack(quarters)
 	pairs := [][2]box{
 		{all, all},
 		{all, moving}, {boxOf(ofVideo, changes), moving}, // a player on a page
@@ -35,9 +43,25 @@ func guesses(ofVideo, ofCopy []plane, shape float64) []view {
 	var out []view
 	for _, p := range pairs {
 		for _, v := range []view{fitting(p[0], p[1]), fitting(p[0].mirrored(), p[1]).after(view{xu: -1, yv: 1})} {
+			v = v.turned(quarters)
 			if v.isPlausible() && !slices.Contains(out, v) {
 				out = append(out, v)
 			}
+		}
+	}
+	if quarters == 0 {
+		out = append(out, centred(shape)...)
+	}
+	return out
+}
+
+// centred returns views of a player in the middle of a page. Nothing shows the edges of white slides on a white page.
+func centred(shape float64) (out []view) {
+	const step = 0.08
+	for width := 1 - step; width > 0.45; width -= step {
+		height := width / shape
+		for top := step / 2; top+height < 1 && top < 0.3; top += step {
+			out = append(out, view{x: 0.5, xu: width, y: top + height/2, yv: height})
 		}
 	}
 	return out

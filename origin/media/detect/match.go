@@ -18,16 +18,16 @@ type matcher struct {
 	ofVideo []plane // and of the stretch
 }
 
-func (r *reader) newMatcher(piece span, s stretch, v view) (*matcher, error) {
+func (r *reader) newMatcher(piece span, s stretch, p place) (*matcher, error) {
 	m := &matcher{rate: r.video.rendition.FrameRate, stretch: s, piece: piece}
 	thumb := r.video.thumb
-	visible := v.visible(thumb)
+	visible := p.visible(thumb)
 	for n := piece.first; n < piece.end; n++ {
 		f, err := r.copy.frame(n)
 		if err != nil {
 			return nil, err
 		}
-		m.ofCopy = append(m.ofCopy, f.seen(v, thumb).standardized(visible))
+		m.ofCopy = append(m.ofCopy, f.seen(p.view, thumb).standardized(visible))
 	}
 	for n := s.first; n < s.end; n++ {
 		m.ofVideo = append(m.ofVideo, s.picture(n).seen(whole(), thumb).standardized(visible))
@@ -43,16 +43,16 @@ func (m *matcher) likeness(ofCopy, ofVideo int) float64 {
 	return float64(dot(m.ofCopy[ofCopy-m.piece.first], m.ofVideo[ofVideo-m.stretch.first]))
 }
 
-func (m *matcher) frameAt(ofCopy int, offset float64) int {
-	return int(math.Round((timeOf(ofCopy) + offset) * m.rate))
+func (m *matcher) frameAt(ofCopy int, t timing) int {
+	return int(math.Round(t.at(ofCopy) * m.rate))
 }
 
-// bestOffset returns the offset that fits best, up to that many seconds from a known one.
-func (m *matcher) bestOffset(known, within float64) float64 {
-	mismatch := func(offset float64) (sum float64) {
+// bestTiming returns the timing that fits best, up to that many seconds from a known one.
+func (m *matcher) bestTiming(known timing, within float64) timing {
+	mismatch := func(t timing) (sum float64) {
 		n := 0.0
 		for frame := m.piece.first; frame < m.piece.end; frame++ {
-			if likeness := m.likeness(frame, m.frameAt(frame, offset)); likeness != 0 { // 0 is also for blank frames
+			if likeness := m.likeness(frame, m.frameAt(frame, t)); likeness != 0 { // 0 is also for blank frames
 				sum, n = sum+math.Sqrt(max(0, 1-likeness)), n+1
 			}
 		}
@@ -61,9 +61,9 @@ func (m *matcher) bestOffset(known, within float64) float64 {
 	best, least := known, clearlyBetter*mismatch(known)
 	reach := int(within * m.rate)
 	for shift := -reach; shift <= reach; shift++ {
-		offset := known + float64(shift)/m.rate
-		if sum := mismatch(offset); sum < least {
-			best, least = offset, sum
+		t := timing{speed: known.speed, offset: known.offset + float64(shift)/m.rate}
+		if sum := mismatch(t); sum < least {
+			best, least = t, sum
 		}
 	}
 	return best
@@ -73,10 +73,10 @@ func (m *matcher) bestOffset(known, within float64) float64 {
 type match struct{ ofCopy, ofVideo int }
 
 // matches returns those of the piece's frames that show the video.
-func (m *matcher) matches(offset float64) (out []match) {
-	reach := int(math.Ceil(jitter * m.rate))
+func (m *matcher) matches(t timing) (out []match) {
+	reach := int(math.Ceil(jitter * max(1, t.speed) * m.rate))
 	for n := m.piece.first; n < m.piece.end; n++ {
-		expected := m.frameAt(n, offset)
+		expected := m.frameAt(n, t)
 		best := expected
 		for other := expected - reach; other <= expected+reach; other++ {
 			if m.likeness(n, other) > m.likeness(n, best) {

@@ -59,19 +59,26 @@ const flat = 2
 
 // standardized returns the picture with the mean 0 and the length 1, counting only visible pixels; nil stands for all.
 // The dot product of two such pictures is their correlation.
+//
+// Extreme levels are tempered first. Otherwise one dark caption or logo would outweigh all the thin text of a slide.
 func (p plane) standardized(visible []bool) plane {
+	middle, spread := p.levels(visible)
+	out := newPlane(p.size)
 	var n, sum, squares float64
-	for i, v := range p.px {
+	for i, level := range p.px {
 		if visible == nil || visible[i] {
-			n, sum, squares = n+1, sum+float64(v), squares+float64(v)*float64(v)
+			d := float64(level) - middle
+			v := d * spread / (spread + math.Abs(d))
+			out.px[i] = float32(v)
+			n, sum, squares = n+1, sum+v, squares+v*v
 		}
 	}
-	out := newPlane(p.size)
 	if n == 0 {
 		return out
 	}
+
 	mean, scale := sum/n, 1/math.Sqrt(max(squares-sum*sum/n, flat*flat*n))
-	for i, v := range p.px {
+	for i, v := range out.px {
 		if visible == nil || visible[i] {
 			out.px[i] = float32((float64(v) - mean) * scale)
 		}
@@ -79,12 +86,51 @@ func (p plane) standardized(visible []bool) plane {
 	return out
 }
 
-func dot(a, b plane) (sum float32) {
-	other := b.px[:len(a.px)]
-	for i, v := range a.px {
-		sum += v * other[i]
+// levels returns the median of the visible pixels, and the distance between their quartiles. On a slide that is nearly
+// 0, so it has a minimum.
+func (p plane) levels(visible []bool) (middle, spread float64) {
+	const leastSpread = 12
+	var counts [256]int32
+	total := 0
+	for i, level := range p.px {
+		if visible == nil || visible[i] {
+			counts[uint8(level+0.5)]++
+			total++
+		}
 	}
-	return sum
+
+	var quartiles [3]float64
+	below, next := 0, 0
+	for level, count := range counts {
+		below += int(count)
+		for ; next < len(quartiles) && 4*below > (next+1)*total; next++ {
+			quartiles[next] = float64(level)
+		}
+	}
+	return quartiles[1], max(leastSpread, quartiles[2]-quartiles[0])
+}
+
+// compare puts the correlation of a standardized picture with each of some others into out.
+func compare(p plane, others []plane, out []float32) {
+	for i, other := range others {
+		out[i] = dot(p, other)
+	}
+}
+
+// dot keeps four sums, so that the processor need not wait for each addition.
+func dot(a, b plane) float32 {
+	var s0, s1, s2, s3 float32
+	x, y := a.px, b.px[:len(a.px)]
+	for ; len(x) >= 4 && len(y) >= 4; x, y = x[4:], y[4:] {
+		s0 += x[0] * y[0]
+		s1 += x[1] * y[1]
+		s2 += x[2] * y[2]
+		s3 += x[3] * y[3]
+	}
+	for i, v := range x {
+		s0 += v * y[i]
+	}
+	return s0 + s1 + s2 + s3
 }
 
 // picture is a grey frame as a summed-area table, which gives the mean of any rectangle in constant time. So it can be
@@ -97,11 +143,11 @@ type picture struct {
 func newPicture(s size, grey []byte, stride int) picture {
 	p := picture{s, make([]uint32, (s.w+1)*(s.h+1))}
 	for y := range s.h {
+		above, sums := p.sums[y*(s.w+1)+1:][:s.w], p.sums[(y+1)*(s.w+1)+1:][:s.w]
 		var row uint32
 		for x, v := range grey[y*stride:][:s.w] {
 			row += uint32(v)
-			at := (y+1)*(s.w+1) + x + 1
-			p.sums[at] = p.sums[at-s.w-1] + row
+			sums[x] = above[x] + row
 		}
 	}
 	return p
@@ -119,7 +165,8 @@ func (p picture) sumTo(x, y float64) float64 {
 func (p picture) seen(v view, grid size) plane {
 	out := newPlane(grid)
 	w, h := float64(p.w), float64(p.h)
-	dx, dy := min(w, math.Abs(v.xu)*w/float64(grid.w)), min(h, math.Abs(v.yv)*h/float64(grid.h))
+	dx, dy := v.pixel(grid)
+	dx, dy = min(w, dx*w), min(h, dy*h)
 	for i := range out.px {
 		x, y := v.at(grid.centre(i))
 		left, top := min(max(x*w-dx/2, 0), w-dx), min(max(y*h-dy/2, 0), h-dy)

@@ -6,12 +6,10 @@ import (
 	"image"
 	"image/jpeg"
 	"math"
-	"slices"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/media/pack"
-	"github.com/streamgate/streamgate/origin/media/sandbox"
 )
 
 // The areas of the grids on which pictures are compared.
@@ -110,85 +108,19 @@ func (v *video) keyFramesOf(ctx context.Context, window int) ([]picture, error) 
 	return out, nil
 }
 
+// standardKeys returns the thumbnails of the key frames, standardized.
+func (v *video) standardKeys(visible []bool) []plane {
+	keys := make([]plane, len(v.keyThumbs))
+	for i, k := range v.keyThumbs {
+		keys[i] = k.standardized(visible)
+	}
+	return keys
+}
+
 func (v *video) keyFrame(ctx context.Context, segment int) (picture, error) {
 	frames, err := v.keyFramesOf(ctx, segment/v.manifest.KeyWindow)
 	if err != nil {
 		return picture{}, err
 	}
 	return frames[segment%v.manifest.KeyWindow], nil
-}
-
-// stretch has the decoded frames [first, end) of both variants.
-type stretch struct {
-	grid       size
-	first, end int
-	a, b       []byte
-}
-
-// decode returns the segments that play between two times. The stretch is empty if the video has none there.
-func (v *video) decode(ctx context.Context, from, to float64) (stretch, error) {
-	first, end := max(0, int(from/v.segmentSeconds())), min(len(v.rendition.Segments), int(math.Ceil(to/v.segmentSeconds())))
-	s := stretch{grid: v.grid, first: first * v.gop, end: first * v.gop}
-	if first >= end {
-		return s, nil
-	}
-	var err error
-	if s.a, err = v.decodeVariant(ctx, model.VariantA, first, end); err != nil {
-		return s, err
-	}
-	if s.b, err = v.decodeVariant(ctx, model.VariantB, first, end); err != nil {
-		return s, err
-	}
-	s.end += min(len(s.a), len(s.b)) / v.grid.area()
-	return s, nil
-}
-
-func (v *video) decodeVariant(ctx context.Context, variant model.Variant, first, end int) ([]byte, error) {
-	file := bytes.NewBuffer(slices.Clone(v.init))
-	for n := first; n < end; n++ {
-		plain, err := pack.DecryptedVariant(ctx, v.manifest, v.rendition.Segments[n], n, variant, v.Keys, v.Blocks)
-		if err != nil {
-			return nil, err
-		}
-		file.Write(plain)
-	}
-	frames := &fixedBuffer{make([]byte, 0, (end-first)*v.gop*v.grid.area())}
-	args := append([]string{"-hide_banner", "-nostdin", "-v", "error", "-threads", "1", "-f", "mov", "-i", "pipe:0"}, toGrey("", v.grid)...)
-	err := v.Sandbox.Run(ctx, sandbox.Job{Tool: sandbox.FFmpeg, Args: args, Stdin: file, Stdout: frames})
-	return frames.bytes, fault.Wrap("origin/media/detect.decodeVariant", err)
-}
-
-// fixedBuffer refuses to grow.
-type fixedBuffer struct{ bytes []byte }
-
-func (b *fixedBuffer) Write(p []byte) (int, error) {
-	if len(b.bytes)+len(p) > cap(b.bytes) {
-		return 0, fault.New("origin/media/detect.Write", fault.Corrupt, "the segments have more frames than the manifest says")
-	}
-	b.bytes = append(b.bytes, p...)
-	return len(p), nil
-}
-
-func (s stretch) grey(variant []byte, frame int) []byte {
-	return variant[(frame-s.first)*s.grid.area():][:s.grid.area()]
-}
-
-// picture returns a frame without its mark. In a still picture, the mark of one variant would make a wrong offset look
-// better than the right one.
-func (s stretch) picture(frame int) picture {
-	mean, b := slices.Clone(s.grey(s.a, frame)), s.grey(s.b, frame)
-	for i, a := range mean {
-		mean[i] = byte((int(a) + int(b[i])) / 2)
-	}
-	return newPicture(s.grid, mean, s.grid.w)
-}
-
-// parts returns a frame without its mark, and the mark of variant A.
-func (s stretch) parts(frame int) (plain, mark plane) {
-	plain, mark = newPlane(s.grid), newPlane(s.grid)
-	b := s.grey(s.b, frame)
-	for i, a := range s.grey(s.a, frame) {
-		plain.px[i], mark.px[i] = (float32(a)+float32(b[i]))/2, (float32(a)-float32(b[i]))/2
-	}
-	return plain, mark
 }

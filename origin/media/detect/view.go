@@ -22,21 +22,59 @@ func (m view) after(first view) view {
 	}
 }
 
+// turned returns the view after the copy is turned clockwise by some quarters.
+func (m view) turned(quarters int) view {
+	for range quarters {
+		m = view{x: 1 - m.y, xu: -m.yu, xv: -m.yv, y: m.x, yu: m.xu, yv: m.xv}
+	}
+	return m
+}
+
+// quarters returns how often the copy was turned clockwise. It follows the video's vertical, which a mirror leaves alone.
+func (m view) quarters() int {
+	return (int(math.Round(math.Atan2(-m.xv, m.yv)/(math.Pi/2))) + Turns) % Turns
+}
+
+func (m view) degrees() int { return 90 * m.quarters() }
+
+// upright returns the view after the copy is turned back.
+func (m view) upright() view { return m.turned((Turns - m.quarters()) % Turns) }
+
+// pixel returns the share of the copy's width and height that a pixel of a grid takes up.
+func (m view) pixel(grid size) (w, h float64) {
+	du, dv := 1/float64(grid.w), 1/float64(grid.h)
+	return max(math.Abs(m.xu)*du, math.Abs(m.xv)*dv), max(math.Abs(m.yu)*du, math.Abs(m.yv)*dv)
+}
+
 // isPlausible reports whether the video is neither tiny nor mostly outside the copy. It is false for NaN.
 func (m view) isPlausible() bool {
-	const smallest, largest = 0.15, 2.5
+	const smallest, largest = 0.15, 3.5 // the middle of a film in 16:9, cropped to 9:16, has 3.2
+	m = m.upright()
 	w, h := math.Abs(m.xu), math.Abs(m.yv)
 	return w > smallest && w < largest && h > smallest && h < largest && m.x > 0 && m.x < 1 && m.y > 0 && m.y < 1 &&
 		math.Abs(m.xv)+math.Abs(m.yu) < 1
 }
 
-// isDistorted reports whether the video is more stretched or slanted than in ordinary copies. Shape is the video's aspect
-// ratio divided by the copy's.
-func (m view) isDistorted(shape float64) bool {
+// shapes has the sizes of a video and a copy.
+type shapes struct{ video, copy size }
+
+// ratio returns the video's aspect ratio divided by that of the copy, after that is turned back by some quarters.
+func (s shapes) ratio(quarters int) float64 {
+	if quarters%2 == 1 {
+		s.copy = size{s.copy.h, s.copy.w}
+	}
+	return float64(s.video.w*s.copy.h) / float64(s.video.h*s.copy.w)
+}
+
+// isDistorted reports whether the video is more stretched or slanted than in ordinary copies.
+func (m view) isDistorted(s shapes) bool {
 	const maxStretch = 1.5 // 4:3 shown as 16:9 is 1.33
 	const maxSlant = 0.15  // about 8°
+	ratio := s.ratio(m.quarters())
+
+	m = m.upright()
 	w, h := math.Abs(m.xu), math.Abs(m.yv)
-	stretch := w / h / shape
+	stretch := w / h / ratio
 	slant := (math.Abs(m.xv) + math.Abs(m.yu)) / (w + h)
 	return max(stretch, 1/stretch) > maxStretch || slant > maxSlant
 }
@@ -45,7 +83,7 @@ func (m view) isDistorted(shape float64) bool {
 // bleed into them.
 func (m view) visible(grid size) []bool {
 	out := make([]bool, grid.area())
-	marginX, marginY := math.Abs(m.xu)/float64(grid.w), math.Abs(m.yv)/float64(grid.h)
+	marginX, marginY := m.pixel(grid)
 	for i := range out {
 		x, y := m.at(grid.centre(i))
 		column, row := i%grid.w, i/grid.w

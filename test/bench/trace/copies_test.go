@@ -1,70 +1,56 @@
 package trace
 
 import (
-	"bytes"
-	"context"
-	"crypto/rand"
-	"errors"
-	"flag"
 	"fmt"
-	"os"
 	"path/filepath"
-	"slices"
-	"strconv"
-	"strings"
 	"testing"
-	"time"
 
-	"golang.org/x/sync/errgroup"
-
-	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/storage/kv"
-	"github.com/streamgate/streamgate/origin/catalog"
-	"github.com/streamgate/streamgate/origin/leaks"
-	"github.com/streamgate/streamgate/origin/media/sandbox"
-	"github.com/streamgate/streamgate/test/harness"
-	"github.com/streamgate/streamgate/test/harness/netlab"
+	"github.com/streamgate/streamgate/origin/media/detect"
 	"github.com/streamgate/streamgate/test/harness/traced"
-	"github.com/streamgate/streamgate/test/harness/viewer"
 )
 
-var (
-	clips   = flag.String("footage", "../../artifacts/footage", "folder with the clips")
-	seconds = flag.Int("seconds", 300, "length of a copy")
-	viewers = flag.Int("viewers", 100_000, "recorded viewers")
-	keep    = flag.String("keep", "", "folder in which the copies stay")
-)
-
-const (
-	// margin is what the film has before and after an excerpt, in seconds.
-	margin = 10
-	// maxTimeShare is the aim for the time of a trace, as a share of the copy's length.
-	maxTimeShare = 0.5
-)
-
-func TestMain(m *testing.M) {
-	sandbox.Enter() // the sandbox starts this binary again
-	os.Exit(m.Run())
-}
-
-func noError(b *testing.B, errs ...error) {
-	b.Helper()
-	if err := errors.Join(errs...); err != nil {
-		b.Fatal(err)
-	}
-}
-
-// leak is a way to copy the film. Its filters get the first wallet's file as input 0, and the second one's as input 1.
+// leak is a way to copy a film. Its filters get the first wallet's file as input 0. Input 1 is the second one's, or a webcam.
 type leak struct {
 	name, filters string
 	crf           int
+	seconds       int  // of the film; 0 for all of the excerpt
 	ofTwo         bool // it may name either wallet, or nobody
+	hasWebcam     bool
 }
 
-const half = "scale=640:360"
+const (
+	half   = "scale=640:360"
+	logo   = ",drawbox=540:10:90:36:black:fill"
+	webcam = "[lesson];[1:v]scale=160:120[cam];[lesson][cam]overlay=W-w-10:H-h-10:shortest=1"
+	// short is the length of most excerpts, in seconds. It has 50 bits, and a copy at another speed and turned needs 42.
+	short = 200
+)
 
-func leakedCopies() []leak {
-	return []leak{
+func atSpeed(speed float64) string { return fmt.Sprintf(",setpts=PTS/%g,fps=25", speed) }
+
+func BenchmarkCopies(b *testing.B) {
+	lesson := traced.Lesson{Width: 1280, Height: 720, Rate: 25, Seconds: short + 2*margin, Seed: 1}
+	captionFile := filepath.Join(b.TempDir(), "captions.ass")
+	captions, err := traced.Captions(captionFile, lesson.Seconds)
+	noError(b, err)
+
+	b.Run("Film", func(b *testing.B) {
+		film := traced.Footage{Clips: *clips, Width: 1280, Height: 720, Rate: 25, Seconds: *seconds + 2*margin, Seed: 1}
+		s := newStage(b, film.Write, *seconds)
+		s.run(&recording{name: "screen recording", rate: 15}, copiesOfFilm())
+	})
+	b.Run("Slides", func(b *testing.B) {
+		s := newStage(b, lesson.WriteSlides, short)
+		s.addCaptions(captionFile)
+		s.run(&recording{name: "screen, captions", rate: 30, hasCaptions: true}, copiesOfLesson(","+captions))
+	})
+	b.Run("Screencast", func(b *testing.B) {
+		newStage(b, lesson.WriteScreencast, short).run(nil, copiesOfLesson(","+captions))
+	})
+}
+
+func copiesOfFilm() []leak {
+	all := []leak{
 		{name: "re-encoded", filters: "null", crf: 28},
 		{name: "half size", filters: half, crf: 32},
 		{name: "cropped", filters: "crop=iw*.88:ih*.88:iw*.1:ih*.02," + half, crf: 30},
@@ -74,145 +60,23 @@ func leakedCopies() []leak {
 		{name: "mirrored", filters: half + ",hflip", crf: 30},
 		{name: "two, spliced", filters: "overlay=enable='lt(mod(t,24),12)'," + half, crf: 30, ofTwo: true},
 		{name: "two, averaged", filters: "blend=all_mode=average," + half, crf: 30, ofTwo: true},
+		{name: "turned 90", filters: half + ",transpose=clock", crf: 30, seconds: short},
+		{name: "turned 180", filters: half + ",hflip,vflip", crf: 30, seconds: short},
+		{name: "turned 270", filters: half + ",transpose=cclock", crf: 30, seconds: short},
+		{name: "middle, 9 by 16", filters: "crop=404:720", crf: 30, seconds: short},
 	}
+	for _, speed := range detect.Speeds()[1:] {
+		all = append(all, leak{name: fmt.Sprint("speed ", speed), filters: half + atSpeed(speed), crf: 30, seconds: short})
+	}
+	return all
 }
 
-// stage is a cluster with the traced film.
-type stage struct {
-	*harness.Deployment
-	b       *testing.B
-	dir     string
-	video   string
-	wallets [2]harness.Wallet
-}
-
-func BenchmarkCopies(b *testing.B) {
-	s := newStage(b)
-	var watching errgroup.Group
-	for i := range s.wallets {
-		watching.Go(func() error { return s.save(b.Context(), i) })
-	}
-	watching.Go(func() error { return s.recordScreen(b.Context()) })
-	noError(b, watching.Wait())
-
-	// Each is an excerpt from the middle. One is made while the one before is traced.
-	made := make(chan leak, len(leakedCopies()))
-	var making errgroup.Group
-	making.Go(func() error {
-		defer close(made)
-		for _, l := range leakedCopies() {
-			if err := s.copy(b.Context(), l); err != nil {
-				return err
-			}
-			made <- l
-		}
-		return nil
-	})
-	fmt.Printf("%-18s %6s %6s %6s %9s %7s  %s\n", "copy", "shown", "read", "wrong", "chance", "time", "result")
-	s.trace(leak{name: "screen recording"})
-	for l := range made {
-		s.trace(l)
-	}
-	noError(b, making.Wait())
-}
-
-func newStage(b *testing.B) *stage {
-	s := &stage{Deployment: harness.Deploy(b), b: b, dir: *keep}
-	if s.dir == "" {
-		s.dir = b.TempDir()
-	}
-	film, gate := filepath.Join(s.dir, "film.mp4"), filepath.Join(s.dir, "gate.json")
-	noError(b, traced.Footage{Clips: *clips, Width: 1280, Height: 720, Rate: 25, Seconds: *seconds + 2*margin, Seed: 1}.Write(b.Context(), film))
-	origin, originErr := s.Add("origin-1", netlab.Loopback, model.OriginRole, model.WatcherRole)
-	edge, edgeErr := s.Add("edge-1", netlab.Loopback, model.EdgeRole)
-	noError(b, originErr, edgeErr)
-	origin.Config.Cluster.Profile, edge.Config.Cluster.Profile = "edge", "edge" // gossip tolerates a busy machine
-	noError(b, s.Start(b.Context()))
-	for i := range s.wallets {
-		var err error
-		s.wallets[i], err = viewer.NewWallet(strconv.Itoa(i))
-		noError(b, err)
-	}
-	noError(b, os.WriteFile(gate, fmt.Appendf(nil, `{"allow":[%q,%q]}`, s.wallets[0].Address, s.wallets[1].Address), 0o600))
-	s.video = s.VideoCommand(b, "upload", film, "--trace", "--gate", gate, "--wait")
-	s.VideoCommand(b, "set", s.video, "--viewer-overlay")
-	s.VideoCommand(b, "publish", s.video)
-	noError(b, origin.Stop())
-	s.addViewers(origin)
-	noError(b, s.Start(b.Context()))
-	return s
-}
-
-// addViewers records the innocent viewers in the database of a stopped origin.
-func (s *stage) addViewers(origin *harness.Node) {
-	db, err := kv.Open(kv.Config{Dir: filepath.Join(origin.Config.Node.DataDir, "db")})
-	noError(s.b, err)
-	videos, err := catalog.Open(catalog.Config{}, db)
-	noError(s.b, err)
-	innocent := make([]model.Wallet, *viewers-len(s.wallets))
-	for i := range innocent {
-		_, _ = rand.Read(innocent[i][:]) // never returns an error
-	}
-	noError(s.b, videos.NoteViewers(model.VideoID(s.video), innocent), db.Close())
-}
-
-func (s *stage) file(name string) string {
-	return filepath.Join(s.dir, strings.NewReplacer(" ", "-", ",", "").Replace(name)+".mp4")
-}
-
-// save has a wallet download the largest rendition from the edge, as fast as it gets keys.
-func (s *stage) save(ctx context.Context, wallet int) error {
-	session := s.AwaitSession(s.b, s.wallets[wallet], s.video)
-	file, err := s.Viewer().Save(ctx, session, "720p")
-	if err != nil {
-		return err
-	}
-	return os.WriteFile(s.file(strconv.Itoa(wallet)), file, 0o600)
-}
-
-// recordScreen has the first wallet play the film on the watch page, and records the whole page.
-func (s *stage) recordScreen(ctx context.Context) error {
-	s.AwaitSession(s.b, s.wallets[0], s.video)
-	token, err := s.Viewer().Login(ctx, s.Edges[0], s.wallets[0])
-	if err != nil {
-		return err
-	}
-	frames := filepath.Join(s.b.TempDir(), "frames")
-	node := harness.Program{Path: "node"}.With("LOGIN=" + token)
-	if _, _, err := node.Run(ctx, "screen.mjs", s.CA, s.Edges[0], s.video, strconv.Itoa(*seconds), frames); err != nil {
-		return err
-	}
-	return harness.FFmpeg(ctx, "-f", "concat", "-i", filepath.Join(frames, "list"), "-vf", "fps=15", "-c:v", "libx264", "-preset", "superfast",
-		"-crf", "28", "-pix_fmt", "yuv420p", "-y", s.file("screen recording"))
-}
-
-func (s *stage) copy(ctx context.Context, l leak) error {
-	excerpt := []string{"-ss", fmt.Sprint(margin + 0.7), "-t", strconv.Itoa(*seconds), "-threads", "1", "-i"}
-	inputs := append(slices.Clone(excerpt), s.file("0"))
-	if l.ofTwo {
-		inputs = slices.Concat(inputs, excerpt, []string{s.file("1")})
-	}
-	return harness.FFmpeg(ctx, append(inputs, "-filter_complex", l.filters, "-c:v", "libx264", "-preset", "veryfast",
-		"-crf", strconv.Itoa(l.crf), "-threads", "1", "-y", s.file(l.name))...)
-}
-
-func (s *stage) trace(l leak) {
-	var got leaks.Trace
-	began := time.Now()
-	noError(s.b, s.CLI().JSON(s.b.Context(), &got, "video", "trace", s.video, s.file(l.name), "--json"))
-	share := time.Since(began).Seconds() / float64(*seconds)
-	var named bytes.Buffer
-	wrong, chance := "–", "–"
-	for _, m := range got.Matches {
-		who := slices.IndexFunc(s.wallets[:], func(w harness.Wallet) bool { return strings.EqualFold(w.Address, m.Wallet.String()) })
-		if who < 0 || who == 1 && !l.ofTwo {
-			s.b.Errorf("%s names the innocent wallet %s", l.name, m.Wallet)
-		}
-		fmt.Fprintf(&named, "wallet %d ", who+1)
-		wrong, chance = strconv.Itoa(m.BitsWrong), fmt.Sprintf("%.0e", m.Chance)
-	}
-	fmt.Printf("%-18s %6d %6d %6s %9s %7.2f  %s%s\n", l.name, got.BitsShown, got.BitsRead, wrong, chance, share, &named, got.Reason)
-	if len(got.Matches) == 0 && !l.ofTwo || got.Viewers != *viewers || share > maxTimeShare {
-		s.b.Errorf("%s: %d of %d viewers named in %.2f of its length: %s", l.name, len(got.Matches), got.Viewers, share, got.Detail)
+func copiesOfLesson(captions string) []leak {
+	return []leak{
+		{name: "captions", filters: half + captions, crf: 28},
+		{name: "logo", filters: half + logo, crf: 28},
+		{name: "webcam", filters: half + webcam, crf: 28, hasWebcam: true},
+		{name: "all three, 1.5", filters: half + captions + logo + atSpeed(1.5) + webcam, crf: 28, hasWebcam: true},
+		{name: "captions, 2, turned", filters: half + captions + atSpeed(2) + ",transpose=clock", crf: 28},
 	}
 }

@@ -1,5 +1,6 @@
 // Plays a video on its watch page, and records the whole page as JPEG files with a list for ffmpeg's concat.
-// Arguments: the CA's file, the edge, the video, seconds, a folder. LOGIN has the viewer's token.
+// Arguments: the CA's file, the edge, the video, seconds, a folder. LOGIN has the viewer's token, RATE the frames a
+// second, and CAPTIONS whether to show them.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -17,6 +18,12 @@ try {
   const page = await context.newPage();
   await page.goto(`${edge}/watch/${video}`);
   await page.waitForFunction(() => document.body.dataset.state === 'active');
+  if (process.env.CAPTIONS === 'true') {
+    const element = await page.locator('video').elementHandle();
+    await page.waitForFunction((v) => v.textTracks.length > 0, element);
+    await page.keyboard.press('c');
+    await page.waitForFunction((v) => [...v.textTracks].some((t) => t.mode !== 'disabled' && t.activeCues?.length), element);
+  }
 
   const screen = await context.newCDPSession(page);
   const times = [];
@@ -25,7 +32,8 @@ try {
     times.push(metadata.timestamp);
     screen.send('Page.screencastFrameAck', { sessionId }).catch(() => undefined); // fails after the end
   });
-  await screen.send('Page.startScreencast', { format: 'jpeg', quality: 85, everyNthFrame: 3 });
+  const everyNthFrame = Math.min(3, 60 / Number(process.env.RATE));
+  await screen.send('Page.startScreencast', { format: 'jpeg', quality: 85, everyNthFrame });
   await pause(1000 * Number(seconds));
   await screen.send('Page.stopScreencast');
   const entries = times.slice(1).map((next, n) => `file '${n}.jpg'\nduration ${Math.max(0.001, next - times[n])}\n`);

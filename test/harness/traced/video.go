@@ -151,5 +151,11 @@ func (v *Video) Read(ctx context.Context, path string) ([]detect.Window, error) 
 		return nil, err
 	}
 	defer os.RemoveAll(dir)
-	return v.Detector().Read(ctx, v.Manifest, detect.Copy{Path: path, Source: source, Dir: dir}, func(float64) {})
+
+	frames, err := v.Detector().Decode(ctx, detect.Copy{Path: path, Source: source, Dir: dir}, func(float64) {})
+	if err != nil {
+		return nil, err
+	}
+	defer frames.Close()
+	return v.Detector().Read(ctx, v.Manifest, frames, func(float64) {})
 }
