@@ -86,6 +86,7 @@ type progress struct {
 	Percent float64          `json:"percent"`
 	ETA     float64          `json:"eta_seconds"`
 	Reason  string           `json:"reason"`
+	Waiting string           `json:"waiting"`
 }
 
 // String formats the progress as one line.
@@ -107,12 +108,19 @@ func showProgressUntil(ctx context.Context, c *client.Client, id model.VideoID, 
 	m := newMeter(w)
 	tick := time.NewTicker(progressPoll)
 	defer tick.Stop()
+
+	var waiting string // as it was last printed
 	for answered := time.Now(); ; {
 		var p progress
 		err := c.Call(ctx, "GET", client.Path("/v1/videos/%s/progress", string(id)), nil, &p)
 		switch {
 		case err == nil:
 			answered = time.Now()
+			if p.Waiting != "" && p.Waiting != waiting {
+				m.stage(p.Stage, "waiting: "+kit.Printable(p.Waiting), true)
+			}
+			waiting = p.Waiting
+
 			done := isEnough(p) || p.State == model.Failed
 			m.stage(p.Stage, p.String(), done)
 			if p.State == model.Failed {

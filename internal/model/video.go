@@ -153,4 +153,5 @@ type Progress struct {
 	Percent float64       `json:"percent"` // of all stages together, 0 to 100
 	ETA     time.Duration `json:"eta"`     // 0 if unknown
 	Reason  string        `json:"reason,omitempty"`
+	Waiting string        `json:"waiting,omitempty"` // why the fetch of its file has paused
 }

@@ -182,7 +182,9 @@ func (v videos) Delete(ctx context.Context, id model.VideoID) error {
 }
 
 func (v videos) Progress(ctx context.Context, id model.VideoID) (model.Progress, error) {
-	return v.role.videos.Progress(ctx, id)
+	p, err := v.role.videos.Progress(ctx, id)
+	p.Waiting = v.fetcher.Waiting(id)
+	return p, err
 }
 
 func (v videos) Watch(ctx context.Context, id model.VideoID) (<-chan model.Progress, error) {

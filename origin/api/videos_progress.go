@@ -17,10 +17,12 @@ type progressBody struct {
 	Percent float64          `json:"percent"`
 	ETA     float64          `json:"eta_seconds"`
 	Reason  string           `json:"reason,omitempty"`
+	Waiting string           `json:"waiting,omitempty"`
 }
 
 func progressOf(p model.Progress) progressBody {
-	return progressBody{Video: p.Video, State: p.State, Stage: p.Stage, Percent: p.Percent, ETA: p.ETA.Seconds(), Reason: p.Reason}
+	return progressBody{Video: p.Video, State: p.State, Stage: p.Stage, Percent: p.Percent, ETA: p.ETA.Seconds(), Reason: p.Reason,
+		Waiting: p.Waiting}
 }
 
 // progress answers GET /v1/videos/{video}/progress.

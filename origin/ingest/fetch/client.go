@@ -5,8 +5,10 @@ import (
 	"context"
 	"crypto/tls"
 	"errors"
+	"fmt"
 	"net"
 	"net/http"
+	"net/http/cookiejar"
 	"net/url"
 	"strings"
 	"time"
@@ -16,17 +18,19 @@ import (
 )
 
 const (
-	maxRedirects   = 5
+	maxRedirects   = 10
 	connectTime    = 10 * time.Second
 	maxHeaderBytes = 64 << 10
 	// maxAddress leaves room for a presigned address with a session token.
 	maxAddress = 8 << 10
+	// maxCookieBytes limits all cookies that a fetch is given. Later ones are ignored.
+	maxCookieBytes = 256 << 10
 )
 
 // client requests files. Its errors name the host, and never the rest of an address.
 type client struct {
-	http *http.Client
-	idle time.Duration
+	transport http.RoundTripper
+	idle      time.Duration
 }
 
 func newClient(cfg Config) client {
@@ -38,7 +42,28 @@ func newClient(cfg Config) client {
 		DisableKeepAlives:      true,
 		DisableCompression:     true, // which would hide the size
 	}
-	return client{&http.Client{Transport: transport, CheckRedirect: followRedirect}, cmp.Or(cfg.Idle, defaultIdle)}
+	return client{transport, cmp.Or(cfg.Idle, defaultIdle)}
+}
+
+// cookieJar has the cookies of one fetch. Some share links set one, and redirect to an address that demands it.
+type cookieJar struct {
+	http.CookieJar
+	bytes int
+}
+
+func newCookieJar() *cookieJar {
+	jar, _ := cookiejar.New(nil) // it never fails
+	return &cookieJar{CookieJar: jar}
+}
+
+// SetCookies implements http.CookieJar.
+func (j *cookieJar) SetCookies(u *url.URL, cookies []*http.Cookie) {
+	for _, c := range cookies {
+		j.bytes += len(c.Raw)
+	}
+	if j.bytes <= maxCookieBytes {
+		j.CookieJar.SetCookies(u, cookies)
+	}
 }
 
 func followRedirect(next *http.Request, earlier []*http.Request) error {
@@ -65,7 +90,7 @@ func parseAddress(text string) (*url.URL, error) {
 }
 
 // get sends a request, and returns an answer with the status 200 or 206.
-func (c client) get(ctx context.Context, u *url.URL, header http.Header) (*http.Response, error) {
+func (c client) get(ctx context.Context, u *url.URL, header http.Header, cookies http.CookieJar) (*http.Response, error) {
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, u.String(), nil)
 	if err != nil {
 		return nil, failure(u.Host, err)
@@ -73,7 +98,9 @@ func (c client) get(ctx context.Context, u *url.URL, header http.Header) (*http.
 	req.Header = header
 	req.Header.Set("User-Agent", "StreamGate")
 	req.Header.Set("Accept-Encoding", "identity")
-	resp, err := c.http.Do(req)
+
+	sender := http.Client{Transport: c.transport, CheckRedirect: followRedirect, Jar: cookies}
+	resp, err := sender.Do(req)
 	if err != nil {
 		return nil, failure(u.Host, err)
 	}
@@ -81,16 +108,33 @@ func (c client) get(ctx context.Context, u *url.URL, header http.Header) (*http.
 		return resp, nil
 	}
 	_ = resp.Body.Close() // it is not read
-	kind, advice := fault.Invalid, ""
-	switch code := resp.StatusCode; {
-	case code >= http.StatusInternalServerError || code == http.StatusTooManyRequests || code == http.StatusRequestTimeout:
-		kind = fault.Unavailable
-	case code == http.StatusUnauthorized || code == http.StatusForbidden:
-		advice = ": the link may have expired, or may need a login"
-	case code == http.StatusRequestedRangeNotSatisfiable:
-		advice = ": the file may be empty"
+
+	isResuming := header.Get("Range") != "bytes=0-"
+	if isResuming && resp.StatusCode == http.StatusRequestedRangeNotSatisfiable {
+		return nil, changed(u)
 	}
-	return nil, fault.New(op, kind, "%s answered %d %s%s", u.Host, resp.StatusCode, http.StatusText(resp.StatusCode), advice)
+	return nil, refusal(u, resp)
+}
+
+// refusal explains an answer without a file. It is Unavailable if a later request may succeed.
+func refusal(u *url.URL, resp *http.Response) error {
+	code := resp.StatusCode
+	answered := strings.TrimSpace(fmt.Sprintf("%s answered %d %s", u.Host, code, http.StatusText(code)))
+
+	switch {
+	case code >= http.StatusInternalServerError || code == http.StatusTooManyRequests || code == http.StatusRequestTimeout:
+		if wait := readRetryAfter(resp.Header); wait > 0 {
+			return fault.New(op, fault.Unavailable, "%s: %w", answered, wait)
+		}
+		return fault.New(op, fault.Unavailable, "%s", answered)
+	case shareAdvice(u) != "":
+		answered += ": " + shareAdvice(u)
+	case code == http.StatusUnauthorized || code == http.StatusForbidden:
+		answered += ": the link may have expired, or may need a login"
+	case code == http.StatusRequestedRangeNotSatisfiable:
+		answered += ": the file may be empty"
+	}
+	return fault.New(op, fault.Invalid, "%s", answered)
 }
 
 // failure explains the error of a connection, whose own text may have a secret address or one of this machine.
@@ -98,8 +142,8 @@ func failure(host string, err error) error {
 	if ours, ok := errors.AsType[*fault.Error](err); ok {
 		return ours
 	}
-	if name, ok := errors.AsType[*net.DNSError](err); ok && name.IsNotFound {
-		return fault.New(op, fault.Invalid, "there is no server named %s", name.Name)
+	if name, ok := errors.AsType[*net.DNSError](err); ok && name.IsNotFound { // also while a resolver has an outage
+		return fault.New(op, fault.Unavailable, "there is no server named %s", name.Name)
 	}
 	if _, ok := errors.AsType[*tls.CertificateVerificationError](err); ok {
 		return fault.New(op, fault.Invalid, "the certificate of %s, or of a server that it redirects to, is not valid", host)

@@ -2,11 +2,14 @@
 //
 // It connects only where its guard allows, and ffmpeg never sees the address. Addresses are often signed, so they are
 // stored sealed, and errors name only their host. actors/video runs Supply, and repeats it after a restart.
+// Supply itself waits through a server's outages, so that it keeps what has arrived.
 package fetch
 
 import (
 	"context"
+	"errors"
 	"net/netip"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -53,6 +56,7 @@ type Fetcher struct {
 	sealer  Sealer
 	turns   chan struct{}
 	waiting atomic.Int64
+	delays  sync.Map // why a fetch is waiting, by model.VideoID
 }
 
 // New makes a Fetcher.
@@ -70,10 +74,12 @@ func (f *Fetcher) Check(ctx context.Context, address string) (from model.Fetch, 
 	if err != nil {
 		return from, "", fault.At(op, fault.Invalid, "/url", "%s", fault.Detail(err))
 	}
+	u = downloadAddress(u)
+
 	ctx, cancel := context.WithTimeout(ctx, checkTime)
 	defer cancel()
-	file, err := f.client.open(ctx, u)
-	if err != nil { // whatever the cause, it lies with the address and not with this origin
+	file := f.client.newFile(ctx, u, nil)
+	if err := file.open(); err != nil { // whatever the cause, it lies with the address and not with this origin
 		return from, "", fault.At(op, fault.Invalid, "/url", "%s", fault.Detail(err))
 	}
 	file.close()
@@ -93,26 +99,42 @@ func (f *Fetcher) Supply(ctx context.Context, v model.Video) error {
 	if err != nil {
 		return err
 	}
+
+	tell := func(why string) { f.delays.Store(v.ID, why) }
+	defer f.delays.Delete(v.ID)
 	done, err := f.takeTurn(ctx)
 	if err != nil {
 		return err
 	}
 	defer done()
+
 	ctx, cancel := context.WithTimeout(ctx, fetchTime)
 	defer cancel()
 	began := time.Now()
 	reading, interrupt := context.WithCancel(ctx)
 	defer interrupt()
-	file, err := f.client.open(reading, u)
-	if err != nil {
-		return err
+
+	file := f.client.newFile(reading, u, &patience{tell: tell})
+	defer func() { file.close() }() // which changes with each answer
+	err = file.patience.retry(reading, file.open)
+	if err == nil {
+		err = f.uploads.Add(ctx, v, upload.Supplied{Reader: file, Size: file.size, AudioTracks: v.Fetch.AudioTracks, Interrupt: interrupt})
 	}
-	defer file.close()
-	err = f.uploads.Add(ctx, v, upload.Supplied{Reader: file, Size: file.size, AudioTracks: v.Fetch.AudioTracks, Interrupt: interrupt})
+
+	if errors.Is(err, errChanged) {
+		return fault.New(op, fault.Unavailable, "%s", fault.Detail(err))
+	}
 	if err != nil && time.Since(began) >= fetchTime {
 		return fault.New(op, fault.TooLarge, "%s did not send the file within %v", u.Host, fetchTime)
 	}
 	return err
+}
+
+// Waiting says why the fetch for a record is waiting for its server. It is empty if it is not.
+func (f *Fetcher) Waiting(id model.VideoID) string {
+	value, _ := f.delays.Load(id)
+	why, _ := value.(string)
+	return why
 }
 
 func (f *Fetcher) takeTurn(ctx context.Context) (done func(), err error) {

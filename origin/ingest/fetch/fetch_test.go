@@ -65,15 +65,20 @@ func text(kind, body string) http.HandlerFunc {
 	}
 }
 
-// get checks an address and fetches its file. It fails the test if the address's secret shows anywhere.
-func get(t *testing.T, cfg fetch.Config, address string) (name string, got []byte, err error) {
+func newFetcher(t *testing.T, cfg fetch.Config, to *uploads) *fetch.Fetcher {
 	t.Helper()
 	sealer, err := crypt.NewSealer(bytes.Repeat([]byte{1}, 32), "test")
 	if err != nil {
 		t.Fatal(err)
 	}
+	return fetch.New(cfg, to, sealer)
+}
+
+// get checks an address and fetches its file. It fails the test if the address's secret shows anywhere.
+func get(t *testing.T, cfg fetch.Config, address string) (name string, got []byte, err error) {
+	t.Helper()
 	to := &uploads{}
-	f := fetch.New(cfg, to, sealer)
+	f := newFetcher(t, cfg, to)
 	from, name, err := f.Check(t.Context(), address+"?"+secret)
 	if err == nil {
 		err = f.Supply(t.Context(), model.Video{Supply: model.Supply{Fetch: &from}})
@@ -115,6 +120,9 @@ func TestFilesArriveWholeFromServersAsTheyAre(t *testing.T) {
 		},
 		"answers that break off": func(w http.ResponseWriter, r *http.Request) {
 			sendFilm(&cutOff{w, 25_000, func() {}}, r)
+		},
+		"no validator": func(w http.ResponseWriter, r *http.Request) {
+			http.ServeContent(&cutOff{w, 70_000, func() {}}, r, "", time.Time{}, bytes.NewReader(film))
 		},
 		"a weak tag and a date": func(w http.ResponseWriter, r *http.Request) {
 			w.Header().Set("ETag", `W/"1"`)
@@ -211,7 +219,7 @@ func TestWhatIsNotAVideoFileIsRefusedWithTheReason(t *testing.T) {
 		}, "no room"},
 		{http.NotFound, "404 Not Found"},
 		{func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusForbidden) }, "may have expired"},
-		{redirect("/again?" + secret), "more than 5 times"},
+		{redirect("/again?" + secret), "more than 10 times"},
 		{redirect("file:///etc/passwd"), "other than http"},
 		{redirect("http://[bad?" + secret), "connection"},
 	} {
@@ -235,15 +243,9 @@ func TestADownloadThatCannotResumeFailsAndMayBeRepeated(t *testing.T) {
 			w.Header().Set("ETag", fmt.Sprintf(`"%d"`, version.Add(1)))
 			http.ServeContent(&cutOff{w, 70_000, func() {}}, r, "", time.Time{}, bytes.NewReader(film))
 		},
-		"no validator": func(w http.ResponseWriter, r *http.Request) {
-			http.ServeContent(&cutOff{w, 70_000, func() {}}, r, "", time.Time{}, bytes.NewReader(film))
-		},
-		"no progress": func(w http.ResponseWriter, r *http.Request) {
-			left := 0
-			if r.Header.Get("If-Range") == "" {
-				left = 70_000
-			}
-			sendFilm(&cutOff{w, left, func() {}}, r)
+		"no ranges": func(w http.ResponseWriter, r *http.Request) {
+			r.Header.Del("Range")
+			sendFilm(&cutOff{w, 70_000, func() {}}, r)
 		},
 	} {
 		if _, got, err := get(t, onlyFirst, serve(t, h)); fault.KindOf(err) != fault.Unavailable || len(got) != 70_000 {

@@ -15,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/test/harness/wait"
 )
@@ -110,6 +111,53 @@ func TestTheOriginFetchesAFileWhereTheOperatorAllowsIt(t *testing.T) {
 	s.settled(interrupted)
 	short.Check(t, s.download(interrupted), 0, 300)
 	s.leavesNoClearFile()
+}
+
+func TestAFetchWaitsForItsServerAndKeepsWhatHasArrived(t *testing.T) {
+	s := start(t, func(_ *studio, o *conf.Origin) { o.FetchNetworks = []string{"127.0.0.1/32"} })
+	film, err := os.ReadFile(short.Make(t, "film.mp4"))
+	s.must(err)
+
+	// The server demands a cookie, has no validator, and breaks each whole download at 90 %.
+	var isBack atomic.Bool
+	var downloads atomic.Int64
+	files := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		switch _, err := r.Cookie("guest"); {
+		case r.URL.Path == "/token":
+			http.SetCookie(w, &http.Cookie{Name: "guest", Value: "1"})
+			http.Redirect(w, r, "/file", http.StatusFound)
+		case err != nil:
+			w.WriteHeader(http.StatusForbidden)
+		case r.Header.Get("Range") == "bytes=0-":
+			downloads.Add(1)
+			w.Header().Set("Content-Disposition", `attachment; filename="Le%C3%A7on%203.mp4"`)
+			w.Header().Set("Content-Length", fmt.Sprint(len(film)))
+			_, _ = w.Write(film[:len(film)*9/10])
+		case isBack.Load():
+			http.ServeContent(w, r, "", time.Time{}, bytes.NewReader(film))
+		default:
+			w.WriteHeader(http.StatusServiceUnavailable)
+		}
+	}))
+	defer files.Close()
+
+	var made model.Video
+	s.call(http.MethodPost, "/v1/uploads:fetch", map[string]string{"url": files.URL + "/token"}, &made)
+	id := string(made.ID)
+	wait.Eventually(t, "the progress says why it waits", func(context.Context) error {
+		var p struct{ Waiting string }
+		if s.call(http.MethodGet, "/v1/videos/"+id+"/progress", nil, &p); !strings.Contains(p.Waiting, "answered 503") {
+			return fmt.Errorf("it says %q", p.Waiting)
+		}
+		return nil
+	})
+
+	isBack.Store(true)
+	s.settled(id)
+	short.Check(t, s.download(id), 0, 300)
+	if title := s.get(id).Title; title != "Leçon 3" || downloads.Load() != 2 {
+		t.Errorf("title %q after %d downloads, want one for the check and one for the file", title, downloads.Load())
+	}
 }
 
 // mustNotHave looks for a secret in the beginning of all files below some paths. Databases preallocate the rest.

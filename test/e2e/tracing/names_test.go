@@ -14,6 +14,7 @@ import (
 func TestATraceDoesNotNameTheVictimOfAStolenLink(t *testing.T) {
 	tier.Slow(t)
 	t.Setenv("STREAMGATE_ORIGIN_SEGMENT_SECONDS", "1")
+	t.Setenv("STREAMGATE_ORIGIN_MAX_HEIGHT", "240")
 	s := &site{Cluster: harness.Demo(t, harness.TinyFilm(t)), t: t}
 	ctx, thief, buyer := t.Context(), newWallet(t, "the thief"), newWallet(t, "the buyer")
 	pass := s.Passes(t, "create", "Course")

@@ -7380,6 +7380,8 @@ export interface components {
             eta_seconds: number;
             /** @description Why processing failed. */
             reason?: string;
+            /** @description Why the fetch of the file is waiting for its server, and until when. The stream of events does not have it. */
+            waiting?: string;
         };
         /** @description A page of jobs. */
         ListJobsResponse: {

@@ -72,6 +72,7 @@ export interface Progress {
   percent: number;
   eta_seconds: number;
   reason?: string;
+  waiting?: string;
 }
 
 /** A gate: exactly one rule, and settings beside it. */

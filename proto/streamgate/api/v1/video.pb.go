@@ -2902,7 +2902,9 @@ type Progress struct {
 	// 0 if unknown.
 	EtaSeconds float64 `protobuf:"fixed64,5,opt,name=eta_seconds,json=etaSeconds,proto3" json:"eta_seconds,omitempty"`
 	// Why processing failed.
-	Reason        *string `protobuf:"bytes,6,opt,name=reason,proto3,oneof" json:"reason,omitempty"`
+	Reason *string `protobuf:"bytes,6,opt,name=reason,proto3,oneof" json:"reason,omitempty"`
+	// Why the fetch of the file is waiting for its server, and until when. The stream of events does not have it.
+	Waiting       *string `protobuf:"bytes,7,opt,name=waiting,proto3,oneof" json:"waiting,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2975,6 +2977,13 @@ func (x *Progress) GetEtaSeconds() float64 {
 func (x *Progress) GetReason() string {
 	if x != nil && x.Reason != nil {
 		return *x.Reason
+	}
+	return ""
+}
+
+func (x *Progress) GetWaiting() string {
+	if x != nil && x.Waiting != nil {
+		return *x.Waiting
 	}
 	return ""
 }
@@ -3819,7 +3828,7 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\x06FieldsR\x06fields\";\n" +
 	"\x14WatchProgressRequest\x12#\n" +
 	"\x05video\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
-	"\aVideoIDR\x05video\"\x84\x02\n" +
+	"\aVideoIDR\x05video\"\xaf\x02\n" +
 	"\bProgress\x12\x14\n" +
 	"\x05video\x18\x01 \x01(\tR\x05video\x12&\n" +
 	"\x05state\x18\x02 \x01(\tB\x10\x8a\xe7\x18\f\n" +
@@ -3829,8 +3838,11 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\apercent\x18\x04 \x01(\x01B\x16\x8a\xe7\x18\x12)\x00\x00\x00\x00\x00\x00\x00\x001\x00\x00\x00\x00\x00\x00Y@R\apercent\x12\x1f\n" +
 	"\veta_seconds\x18\x05 \x01(\x01R\n" +
 	"etaSeconds\x12\x1b\n" +
-	"\x06reason\x18\x06 \x01(\tH\x00R\x06reason\x88\x01\x01B\t\n" +
-	"\a_reason\"\xb0\x01\n" +
+	"\x06reason\x18\x06 \x01(\tH\x00R\x06reason\x88\x01\x01\x12\x1d\n" +
+	"\awaiting\x18\a \x01(\tH\x01R\awaiting\x88\x01\x01B\t\n" +
+	"\a_reasonB\n" +
+	"\n" +
+	"\b_waiting\"\xb0\x01\n" +
 	"\x0fListJobsRequest\x12+\n" +
 	"\tpage_size\x18\x01 \x01(\x05B\x0e\x8a\xe7\x18\n" +
 	"\n" +

@@ -87,6 +87,10 @@ const uploadShare = 10;
 
 function fetchStatus(host: string, p?: Progress): Status {
   const done = Math.min(100, (100 * (p?.percent ?? 0)) / uploadShare);
+  if (p?.waiting) {
+    const title = t('Waiting for the server, {done}', { done: percent(done) });
+    return { sign: 'turn', title, note: t('The last request failed: {why}.', { why: p.waiting }) };
+  }
   return { sign: 'part', done, title: t('Fetching, {done}', { done: percent(done) }), note: t('The file comes from {host}.', { host }) };
 }
 
