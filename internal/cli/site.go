@@ -84,7 +84,7 @@ func readLogo(file string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	if _, err := brand.NewLogo(picture); err != nil {
+	if err := brand.CheckLogo(picture); err != nil {
 		return nil, kit.Usagef("--logo %s: %s", file, fault.Detail(err))
 	}
 	return picture, nil

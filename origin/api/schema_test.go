@@ -120,7 +120,7 @@ func TestEveryCallAnswersAsItsSchemaSays(t *testing.T) {
 	call("PassService.GetPassPicture", crewPath+"/picture", "")
 	call("StorefrontService.UpdatePassOffer", crewPath+"/offer", `{"url":"https://yard.example"}`)
 	call("StorefrontService.UpdateSite", "/v1/site", `{"name":"Yard"}`)
-	call("StorefrontService.SetLogo", "/v1/site/logo", "<svg/>", "Content-Type", "image/svg+xml")
+	call("StorefrontService.SetLogo", "/v1/site/logo", `<svg xmlns="http://www.w3.org/2000/svg"/>`, "Content-Type", "image/svg+xml")
 	call("PosterService.GetFrame", w.packagedVideo()+"/frame?at_seconds=1", "")
 
 	var order struct {

@@ -79,7 +79,7 @@ func (s *Server) putLogo(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	if _, err := brand.NewLogo(picture); err != nil {
+	if err := brand.CheckLogo(picture); err != nil {
 		return fault.As(op, fault.Invalid, err)
 	}
 	return s.editSite(w, r, func(front *model.Storefront) { front.Logo = picture })

@@ -92,6 +92,17 @@ test('a creator uploads with tracing, reads who has leaked it, and takes the pas
   await page.reload();
   await see('The copy came from Mallory <b>');
   await see('Order 1042');
+
+  // While the link is replaced, the wallet may be a thief's.
+  const replaced = await shop.api('POST', `/v1/passes/${pass}/claim_links:replace`, { order_id: '1042' });
+  await page.reload();
+  await see('whose owner is not known');
+  await studio.review('tracing-doubt');
+  assert.equal(await page.getByText(/Mallory|Cancel order/).count(), 0);
+  await shop.api('POST', '/v1/claims', { secret: replaced.url.split('#').at(-1), wallet: address });
+  await page.reload();
+  await see('The copy came from Mallory <b>');
+
   await page.getByRole('button', { name: 'Cancel order' }).waitFor();
   await studio.review('tracing-named');
   await page.getByRole('button', { name: 'Cancel order' }).click();

@@ -43,7 +43,7 @@ func (s *Site) dress(look Look) (err error) {
 		if s.logo, err = brand.NewLogo(look.Logo); err != nil {
 			return fault.Wrap("edge/pages/watchpage.dress", err)
 		}
-		s.assets[s.logoPath()] = reply.NewFile(s.logo.ContentType, reply.Hash(look.Logo), look.Logo)
+		s.assets[s.logoPath()] = reply.NewFile(s.logo.ContentType, reply.Hash(s.logo.File), s.logo.File)
 	}
 	s.readPages(look)
 	if s.watch.File != nil {

@@ -5,6 +5,7 @@ import (
 	"encoding/xml"
 	"io"
 	"net/http"
+	"strings"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/net/webfile"
@@ -17,6 +18,8 @@ const (
 	SVG = "image/svg+xml"
 	// LogoPolicy is the Content-Security-Policy that stops them.
 	LogoPolicy = "default-src 'none'; style-src 'unsafe-inline'; sandbox"
+
+	svgNamespace = "http://www.w3.org/2000/svg"
 )
 
 // Logo is a picture that stands before a site's name.
@@ -24,41 +27,88 @@ type Logo struct {
 	// Name is the name of its file. It has a hash of the content, so no cache shows an older logo.
 	Name        string
 	ContentType string
+	// File is what is published: the picture without its metadata.
+	File []byte
+
+	isComplete bool
 }
 
-// NewLogo checks a picture. Its type is that of the content, whatever the file was called.
+// NewLogo reads a picture. Its type is that of the content, whatever the file was called. It accepts a damaged one,
+// because a stored or configured logo must not keep a node from starting.
 func NewLogo(picture []byte) (Logo, error) {
 	const op = "internal/conf/brand.NewLogo"
 	if len(picture) > MaxLogo {
 		return Logo{}, fault.New(op, fault.Invalid, "the logo has %d bytes, want at most %d", len(picture), MaxLogo)
 	}
+
 	contentType := http.DetectContentType(picture)
-	if isSVG(picture) {
+	if !strings.HasPrefix(contentType, "image/") && rootOf(picture).Local == "svg" {
 		contentType = SVG
 	}
-	extensions := map[string]string{"image/png": ".png", "image/jpeg": ".jpg", "image/webp": ".webp", SVG: ".svg"}
-	extension, known := extensions[contentType]
+	format, known := map[string]struct {
+		extension string
+		clean     func([]byte) ([]byte, bool)
+	}{
+		"image/png": {".png", cleanPNG}, "image/jpeg": {".jpg", cleanJPEG}, "image/webp": {".webp", cleanWebP}, SVG: {".svg", cleanSVG},
+	}[contentType]
 	if !known {
 		return Logo{}, fault.New(op, fault.Invalid, "the logo is not a PNG, JPEG, WebP or SVG picture")
 	}
-	return Logo{Name: "logo-" + webfile.Hash(picture)[:12] + extension, ContentType: contentType}, nil
+
+	file, isComplete := format.clean(picture)
+	name := "logo-" + webfile.Hash(file)[:12] + format.extension
+	return Logo{Name: name, ContentType: contentType, File: file, isComplete: isComplete}, nil
+}
+
+// CheckLogo is for a new logo. It also refuses what browsers would show as a broken picture.
+func CheckLogo(picture []byte) error {
+	const op = "internal/conf/brand.CheckLogo"
+	logo, err := NewLogo(picture)
+	if err != nil {
+		return err
+	}
+	if !logo.isComplete {
+		return fault.New(op, fault.Invalid, "the logo's file is cut off or damaged: export or download it again")
+	}
+
+	if logo.ContentType == SVG {
+		namespace := rootOf(picture).Space
+		isEntity := strings.HasPrefix(namespace, "&") // as Illustrator writes it
+		if namespace != svgNamespace && !isEntity {
+			return fault.New(op, fault.Invalid, "browsers cannot show this SVG: add xmlns=%q to its <svg> tag", svgNamespace)
+		}
+	}
+	return nil
 }
 
 // FitsPreviews reports whether there is a logo that link previews can show. They show no SVG.
 func (l Logo) FitsPreviews() bool { return l.Name != "" && l.ContentType != SVG }
 
-func isSVG(b []byte) bool {
-	dec := xml.NewDecoder(bytes.NewReader(b))
-	// Drawing programs declare other encodings than UTF-8, and entities of their own. Only the first tag is needed.
+// newDecoder is lenient, because drawing programs declare other encodings than UTF-8, and entities of their own.
+func newDecoder(file []byte) *xml.Decoder {
+	dec := xml.NewDecoder(bytes.NewReader(bytes.ToValidUTF8(file, []byte("?"))))
 	dec.CharsetReader = func(_ string, in io.Reader) (io.Reader, error) { return in, nil }
 	dec.Strict = false
+	return dec
+}
+
+// rootOf returns the name of the first tag. It is empty if the file is not XML.
+func rootOf(file []byte) xml.Name { return readRoot(newDecoder(file)) }
+
+func readRoot(dec *xml.Decoder) xml.Name {
 	for {
 		token, err := dec.Token()
 		if err != nil {
-			return false
+			return xml.Name{}
 		}
 		if start, ok := token.(xml.StartElement); ok {
-			return start.Name.Local == "svg"
+			return start.Name
 		}
 	}
+}
+
+// isCompleteXML reports whether the first tag is closed.
+func isCompleteXML(file []byte) bool {
+	dec := newDecoder(file)
+	return readRoot(dec).Local != "" && dec.Skip() == nil
 }

@@ -54,7 +54,7 @@ func (p *Pages) claimPage() *claimPage {
 	}
 	c, picture := &claimPage{look: look}, ""
 	if logo, err := brand.NewLogo(look.Logo); err == nil {
-		c.logo, c.logoPath = webfile.New(logo.ContentType, webfile.Hash(look.Logo), look.Logo), LogoPath(logo)
+		c.logo, c.logoPath = webfile.New(logo.ContentType, webfile.Hash(logo.File), logo.File), LogoPath(logo)
 		if logo.FitsPreviews() && look.PublicURL != "" {
 			picture = strings.TrimSuffix(look.PublicURL, "/") + c.logoPath
 		}

@@ -24,7 +24,7 @@ const (
 	// maxAddress leaves room for a presigned address with a session token.
 	maxAddress = 8 << 10
 	// maxCookieBytes limits all cookies that a fetch is given. Later ones are ignored.
-	maxCookieBytes = 256 << 10
+	maxCookieBytes = 128 << 10
 )
 
 // client requests files. Its errors name the host, and never the rest of an address.

@@ -11,6 +11,7 @@ import { offersFreePass, readFree } from './free';
 import { ask, type Claim } from './link';
 import { showOpen } from './open';
 import { startRecovery } from './recover';
+import { showLogo } from '../ui/logo';
 import { whenAvailable } from './retry';
 import { choices, lostLink, note, show, view } from './view';
 import { pause, waitInWords } from './wait';
@@ -121,6 +122,7 @@ async function startClaim(): Promise<void> {
 }
 
 addEventListener('hashchange', () => location.reload());
+document.querySelectorAll<HTMLImageElement>('img.logo').forEach(showLogo);
 await translated();
 translate(document);
 document.title += ` · ${document.querySelector('.name')?.textContent ?? ''}`;

@@ -193,6 +193,9 @@ async function get<T>(path: string, begun?: Promise<Response>): Promise<T> {
   return (await resp.json()) as T;
 }
 
+const logo = document.querySelector<HTMLImageElement>('img.logo');
+if (logo) void import('../ui/logo').then((m) => m.showLogo(logo));
+
 // The edge makes two more pages from this one.
 const { page } = document.body.dataset;
 if (page) void import('../series/page').then((m) => (page === 'series' ? m.showSeries() : m.showMissing()));

@@ -18,6 +18,7 @@ import { textOf } from '../card/texts';
 import { isPhone, walletApps } from '../signin/walletapps';
 import { WalletError } from '../signin/walleterror';
 import { demoWallets, discover, injected, type Wallet } from '../signin/wallets';
+import { showLogo } from '../ui/logo';
 
 const api = new Api();
 const main = el('main');
@@ -184,4 +185,5 @@ async function run(): Promise<void> {
   start();
 }
 
+document.querySelectorAll<HTMLImageElement>('img.logo').forEach(showLogo);
 void run();

@@ -27,7 +27,11 @@ export async function furnish(room: HTMLElement, ways: HTMLElement, api: Api, vi
   const logo = isOwnPage && document.querySelector<HTMLImageElement>('img.logo')?.src;
   if (!room.contains(ways)) return;
   if (poster) room.prepend(make('img', { src: api.url(poster), alt: '' }));
-  else if (logo) ways.parentElement?.prepend(make('img', { class: 'logo', src: logo, alt: '' }));
+  else if (logo) {
+    const image = make('img', { class: 'logo', src: logo, alt: '' });
+    ways.parentElement?.prepend(image);
+    void import('../ui/logo').then((m) => m.showLogo(image));
+  }
 }
 
 /** A show has no frame before its start, but its trailer or another episode may have one. */

@@ -64,3 +64,6 @@ void player.shown.then(async () => {
     if (['denied', 'full'].includes(store.now.phase)) void session.open(false);
   });
 });
+
+const logo = document.querySelector<HTMLImageElement>('img.logo');
+if (logo) void import('../ui/logo').then((m) => m.showLogo(logo));

@@ -1,6 +1,8 @@
 // The brand on the pages that customers see. Each field saves itself.
 import '../css/site.css';
 import type { ComponentChildren, JSX } from 'preact';
+import { useEffect, useRef } from 'preact/hooks';
+import { showLogo } from '../../../player/src/ui/logo';
 import { call } from '../api';
 import { t } from '../lang';
 import type { Schemas } from '../passes/pass';
@@ -79,12 +81,14 @@ function Brand({ site, changed }: { site: Site; changed: (site: Site) => void })
           <section class="panel" aria-busy={changes.busy}>
             <h2>{t('Logo')}</h2>
             {site.logo_url && (
-              <div class="logos up1">
-                <img src={site.logo_url} alt={t('The logo on a light page')} />
-                <img src={site.logo_url} alt={t('The logo on a dark page')} />
+              <div key={site.logo_url} class="logos up1">
+                <Preview url={site.logo_url} alt={t('The logo on a light page')} />
+                <Preview url={site.logo_url} alt={t('The logo on a dark page')} />
               </div>
             )}
-            <p class="note up1">{t('Pages are light or dark, as each customer prefers.')}</p>
+            <p class="note up1">
+              {t('Pages are light or dark, as each customer prefers. A logo that would vanish gets a plate.')}
+            </p>
             <p class="buttons up2">
               <Choose accept="image/*" chosen={([file]) => file && setLogo(file)}>
                 {t('Choose a logo')}
@@ -130,6 +134,19 @@ function Field({ id, label, note, draft, children }: FieldProps): JSX.Element {
       {children}
       {note && <p class="note">{note}</p>}
       <NotSaved draft={draft} />
+    </div>
+  );
+}
+
+/** The logo as customers' pages show it. */
+function Preview({ url, alt }: { url: string; alt: string }): JSX.Element {
+  const image = useRef<HTMLImageElement>(null);
+  useEffect(() => {
+    if (image.current) void showLogo(image.current);
+  }, []);
+  return (
+    <div>
+      <img ref={image} src={url} alt={alt} />
     </div>
   );
 }
