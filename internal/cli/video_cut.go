@@ -126,6 +126,8 @@ func videoForWarnings(ctx context.Context, c *client.Client, id string) model.Vi
 func trimWarnings(v model.Video, f cutFlags, drop, keep bool) []string {
 	lines := []string{"This keeps " + f.describe(v) + "."}
 	switch {
+	case keep && drop:
+		return append(lines, "The old file is kept for 400 days. Earlier files that you do not keep are deleted, and their copies cannot be traced afterwards.")
 	case keep:
 		return append(lines, "The old file is kept for 400 days. Until then, 'streamgate video undo' brings it back.")
 	case drop && v.Traced:

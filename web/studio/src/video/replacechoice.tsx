@@ -61,7 +61,7 @@ export function ReplaceChoice({ video: v, save, busy }: SectionProps): JSX.Eleme
         <Fault error={check.error} />
         <p class="note up1">
           {t(
-            'Viewers get the new file as soon as it is ready. For a day, its viewers can finish the old one, and you can undo the change.',
+            'Viewers get the new file as soon as it is ready. For a day, those who had started the old one can finish it, and you can undo the change.',
           )}{' '}
           {t('The link, the rule, the title, captions, chapters and a thumbnail that you chose all stay.')}
         </p>
