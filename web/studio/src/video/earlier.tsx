@@ -86,11 +86,13 @@ function Earlier({ video: v, save, busy, file: f }: SectionProps & { file: Earli
     void save(() => call<Video>('POST', `/v1/videos/${v.id}:${verb}`, { file: f.file, ...more }));
   const length = clock(f.duration_seconds);
   const name = t('Earlier file {number} ({length})', { number: f.file, length });
+  const keeps = canKeep(v);
   const when = moment(f.stored_until);
   const question = [
     t('Bring back this file ({length}) in place of the current one ({now})?', { length, now: clock(duration(v)) }),
     ...(f.undo_warnings ?? []).map(sentence),
-    v.traced === true && t('Copies of the current file can then be traced for a day, unless you keep it here.'),
+    keeps && t('The current file is kept for tracing, until you stop keeping it here.'),
+    v.traced === true && !keeps && t('Copies of the current file can then be traced for a day.'),
   ];
   return (
     <div>
@@ -105,7 +107,7 @@ function Earlier({ video: v, save, busy, file: f }: SectionProps & { file: Earli
           label={f.undo_default ? t('Undo the last change') : t('Bring it back')}
           question={joined(question)}
           yes={t('Bring it back')}
-          does={() => post('undo', { use_current_gate: f.gate_changed })}
+          does={() => post('undo', { use_current_gate: f.gate_changed, keep_previous: keeps })}
         />
         {f.traced && !f.kept && (
           <button type="button" disabled={busy} onClick={() => post('keepFile')}>
