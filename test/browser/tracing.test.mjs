@@ -82,7 +82,7 @@ test('a creator uploads with tracing, reads who has leaked it, and takes the pas
   await handIn(inFolder('notes.mp4'));
   await see('The copy could not be read');
   await handIn(other);
-  await see('does not show the current file of this video');
+  await see('The copy names nobody');
   await studio.review('tracing-nobody');
   await handIn(leak);
   await see('Reading the mark');
