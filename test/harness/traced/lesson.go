@@ -118,7 +118,7 @@ func (s *script) show(from, to float64, x, y int, look, text string) {
 		n := int(100 * seconds)
 		return fmt.Sprintf("%d:%02d:%02d.%02d", n/360000, n/6000%60, n/100%60, n%100)
 	}
-	fmt.Fprintf(&s.events, `Dialogue: %s,%s,Default,{%s\pos(%d,%d)}%s`+"\n", clock(from), clock(to), look, x, y, text)
+	fmt.Fprintf(&s.events, `Dialogue: 0,%s,%s,Default,,0,0,0,,{%s\pos(%d,%d)}%s`+"\n", clock(from), clock(to), look, x, y, text)
 }
 
 // save returns the filter that draws the script.
@@ -132,7 +132,7 @@ ScaledBorderAndShadow: yes
 Format: Name, Fontname, Fontsize, BorderStyle, Outline, Alignment, ScaleX, ScaleY
 Style: Default,DejaVu Sans,40,3,0,7,100,100
 [Events]
-Format: Start, End, Style, Text
+Format: Layer, Start, End, Style, Name, MarginL, MarginR, MarginV, Effect, Text
 `
 	return "ass=" + path, os.WriteFile(path, []byte(head+s.events.String()), 0o600)
 }
