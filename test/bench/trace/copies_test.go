@@ -22,14 +22,12 @@ const (
 	half   = "scale=640:360"
 	logo   = ",drawbox=540:10:90:36:black:fill"
 	webcam = "[lesson];[1:v]scale=160:120[cam];[lesson][cam]overlay=W-w-10:H-h-10:shortest=1"
-	// short is the length of most excerpts, in seconds. It has 50 bits, and a copy at another speed and turned needs 42.
-	short = 200
 )
 
 func atSpeed(speed float64) string { return fmt.Sprintf(",setpts=PTS/%g,fps=25", speed) }
 
 func BenchmarkCopies(b *testing.B) {
-	lesson := traced.Lesson{Width: 1280, Height: 720, Rate: 25, Seconds: short + 2*margin, Seed: 1}
+	lesson := traced.Lesson{Width: 1280, Height: 720, Rate: 25, Seconds: *short + 2*margin, Seed: 1}
 	captionFile := filepath.Join(b.TempDir(), "captions.ass")
 	captions, err := traced.Captions(captionFile, lesson.Seconds)
 	noError(b, err)
@@ -40,12 +38,12 @@ func BenchmarkCopies(b *testing.B) {
 		s.run(&recording{name: "screen recording", rate: 15}, copiesOfFilm())
 	})
 	b.Run("Slides", func(b *testing.B) {
-		s := newStage(b, lesson.WriteSlides, short)
+		s := newStage(b, lesson.WriteSlides, *short)
 		s.addCaptions(captionFile)
 		s.run(&recording{name: "screen, captions", rate: 30, hasCaptions: true}, copiesOfLesson(","+captions))
 	})
 	b.Run("Screencast", func(b *testing.B) {
-		newStage(b, lesson.WriteScreencast, short).run(nil, copiesOfLesson(","+captions))
+		newStage(b, lesson.WriteScreencast, *short).run(nil, copiesOfLesson(","+captions))
 	})
 }
 
@@ -60,13 +58,13 @@ func copiesOfFilm() []leak {
 		{name: "mirrored", filters: half + ",hflip", crf: 30},
 		{name: "two, spliced", filters: "overlay=enable='lt(mod(t,24),12)'," + half, crf: 30, ofTwo: true},
 		{name: "two, averaged", filters: "blend=all_mode=average," + half, crf: 30, ofTwo: true},
-		{name: "turned 90", filters: half + ",transpose=clock", crf: 30, seconds: short},
-		{name: "turned 180", filters: half + ",hflip,vflip", crf: 30, seconds: short},
-		{name: "turned 270", filters: half + ",transpose=cclock", crf: 30, seconds: short},
-		{name: "middle, 9 by 16", filters: "crop=404:720", crf: 30, seconds: short},
+		{name: "turned 90", filters: half + ",transpose=clock", crf: 30, seconds: *short},
+		{name: "turned 180", filters: half + ",hflip,vflip", crf: 30, seconds: *short},
+		{name: "turned 270", filters: half + ",transpose=cclock", crf: 30, seconds: *short},
+		{name: "middle, 9 by 16", filters: "crop=404:720", crf: 30, seconds: *short},
 	}
 	for _, speed := range detect.Speeds()[1:] {
-		all = append(all, leak{name: fmt.Sprint("speed ", speed), filters: half + atSpeed(speed), crf: 30, seconds: short})
+		all = append(all, leak{name: fmt.Sprint("speed ", speed), filters: half + atSpeed(speed), crf: 30, seconds: *short})
 	}
 	return all
 }

@@ -19,10 +19,9 @@ try {
   await page.goto(`${edge}/watch/${video}`);
   await page.waitForFunction(() => document.body.dataset.state === 'active');
   if (process.env.CAPTIONS === 'true') {
-    const element = await page.locator('video').elementHandle();
-    await page.waitForFunction((v) => v.textTracks.length > 0, element);
-    await page.keyboard.press('c');
-    await page.waitForFunction((v) => [...v.textTracks].some((t) => t.mode !== 'disabled' && t.activeCues?.length), element);
+    await page.locator('[data-action="captions"]:not([hidden])').dispatchEvent('click');
+    const hasCue = (v) => [...v.textTracks].some((t) => t.activeCues?.length);
+    await page.waitForFunction(hasCue, await page.locator('video').elementHandle());
   }
 
   const screen = await context.newCDPSession(page);

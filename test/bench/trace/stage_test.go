@@ -26,11 +26,13 @@ import (
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/netlab"
 	"github.com/streamgate/streamgate/test/harness/viewer"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 var (
 	clips   = flag.String("footage", "../../artifacts/footage", "folder with the clips")
 	seconds = flag.Int("seconds", 300, "length of the longer copies of the film")
+	short   = flag.Int("excerpt", 200, "length of the other copies at normal speed; a turned one at another speed needs 168")
 	viewers = flag.Int("viewers", 100_000, "recorded viewers")
 	keep    = flag.String("keep", "", "folder in which the copies stay")
 )
@@ -143,6 +145,15 @@ func (s *stage) addCaptions(path string) {
 	noError(s.b, harness.FFmpeg(s.b.Context(), "-i", path, "-y", converted))
 	_, _, err := s.CLI().Run(s.b.Context(), "captions", "add", s.video, converted, "--language", "en")
 	noError(s.b, err)
+
+	wait.Eventually(s.b, "the captions are packaged", func(ctx context.Context) error {
+		var v model.Video
+		err := s.CLI().JSON(ctx, &v, "video", "show", s.video, "--json")
+		if err == nil && v.CaptionsPending {
+			err = errors.New("they are pending")
+		}
+		return err
+	})
 }
 
 // addViewers records the innocent viewers in the database of a stopped origin.
