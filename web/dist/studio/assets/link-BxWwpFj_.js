@@ -1,1 +1,0 @@
-import{Cn as e,Mt as t,On as n,pn as r}from"./frame-CIRKenvb.js";function i(){return t()?r(`a`,{href:e(`setup`),children:n(`Open Setup`)}):null}export{i as t};

@@ -1,0 +1,1 @@
+export{t as CustomerPage}from"./page-Bd1evNLp.js";

@@ -1,1 +1,0 @@
-import{It as e}from"./frame-CIRKenvb.js";var t=t=>Date.parse(t)-Date.now()>e/2*1e3;export{t};

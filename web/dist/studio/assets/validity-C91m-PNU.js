@@ -1,0 +1,1 @@
+import{zt as e}from"./frame-DxV-iEhe.js";var t=t=>Date.parse(t)-Date.now()>e/2*1e3;export{t};

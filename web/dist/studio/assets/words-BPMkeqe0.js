@@ -1,1 +1,0 @@
-import{dn as e}from"./frame-CIRKenvb.js";var t=t=>/^[a-z]+ /.test(t)?e(t):t;export{t};
