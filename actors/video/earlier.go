@@ -70,12 +70,13 @@ func (s *Videos) EarlierFiles(ctx context.Context, id model.VideoID) ([]model.Fi
 		return nil, fault.Wrap("actors/video.EarlierFiles", err)
 	}
 
+	leaving, isDeleted := makingRoom(v)
 	var all []model.FileStatus
 	for _, f := range files {
 		m := f.Manifest
 		all = append(all, model.FileStatus{
 			File: m.Number(), Seconds: m.Duration.Seconds(), Traced: m.Traced, Kept: isKept(v, m.Number()),
-			ReplacedAt: f.ReplacedAt, StoredUntil: v.StoredUntil(m.Root),
+			ReplacedAt: f.ReplacedAt, StoredUntil: v.StoredUntil(m.Root), DeletedNext: isDeleted && m.Root == leaving,
 			IsDefault: m.Number() == defaultFile(v), GateChanged: gateChanged(v, f), UndoWarnings: undoWarnings(v, f),
 		})
 	}
@@ -175,19 +176,39 @@ func giveUp(v *model.Video, now time.Time, previous func(model.OldCut) bool, kep
 	}
 }
 
+// makingRoom returns the root of the file that viewers lose at the next change, empty if there is room for another. It
+// prefers a kept file, which stays stored.
+func makingRoom(v model.Video) (root string, isDeleted bool) {
+	if len(v.Previous) < maxPrevious {
+		return "", false
+	}
+
+	for _, c := range v.Previous {
+		if slices.ContainsFunc(v.Kept, func(k model.KeptFile) bool { return k.Root == c.Root }) {
+			return c.Root, false
+		}
+	}
+	return v.Previous[0].Root, true
+}
+
 // retireFile makes the current file of v an earlier one, which its viewers have this long to finish. It returns notes
 // for the creator.
 func retireFile(v *model.Video, now time.Time, forViewers time.Duration, forTracing bool) (notes []string) {
 	m := v.Manifest
-	v.Previous = append(slices.Clone(v.Previous), model.OldCut{Root: m.Root, Until: now.Add(forViewers).UTC().Round(0)})
-	v.Previous = v.Previous[max(0, len(v.Previous)-maxPrevious):]
+	leaving, isDeleted := makingRoom(*v)
+	if isDeleted && forViewers > 0 {
+		notes = append(notes, fmt.Sprintf("the oldest earlier file was deleted, because a video has at most %d that are not kept", maxPrevious))
+	}
+
+	v.Previous = slices.DeleteFunc(slices.Clone(v.Previous), func(c model.OldCut) bool { return c.Root == leaving })
+	v.Previous = append(v.Previous, model.OldCut{Root: m.Root, Until: now.Add(forViewers).UTC().Round(0)})
 	if forViewers == 0 {
 		for i := range v.Previous {
 			v.Previous[i].Until = now.UTC().Round(0) // timeCame follows at once
 		}
 	}
 	if !m.Traced {
-		return nil
+		return notes
 	}
 
 	if forTracing {

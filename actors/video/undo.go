@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/media/chapterlist"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/gate"
 )
@@ -100,7 +101,7 @@ func fileToRestore(v model.Video, files []model.StoredFile, number int) (model.S
 	var reason string
 	switch {
 	case number != 0 && number != v.Manifest.Number()-1:
-		return model.StoredFile{}, notStored(number)
+		reason = fmt.Sprintf("file %d is not stored under that number: it was deleted, or an undo gave it the next one", number)
 	case v.Replaced == nil:
 		reason = "the video has not been trimmed or replaced on this origin"
 	case wanted == 0:
@@ -111,9 +112,18 @@ func fileToRestore(v model.Video, files []model.StoredFile, number int) (model.S
 		reason = "the earlier file was deleted on " + dateOf(v.Replaced.PreviousDeletedAt)
 	}
 	if len(files) > 0 {
-		reason += fmt.Sprintf(". To bring back another stored file, name it, such as file %d", files[0].Manifest.Number())
+		reason += ". To bring back another stored file, name it: " + listOf(files)
 	}
 	return model.StoredFile{}, fault.New("actors/video.Undo", fault.Conflict, "nothing to undo: %s", reason)
+}
+
+// listOf names files with their lengths, as in "file 2 (1:30), file 1 (2:10)".
+func listOf(files []model.StoredFile) string {
+	var names []string
+	for _, f := range files {
+		names = append(names, fmt.Sprintf("file %d (%s)", f.Manifest.Number(), chapterlist.RoundedClock(f.Manifest.Duration.Seconds())))
+	}
+	return strings.Join(names, ", ")
 }
 
 // checkUndo returns why v cannot get a stored file back as the creator has asked, or nil.
@@ -223,6 +233,12 @@ func undoWarnings(v model.Video, f model.StoredFile) (warnings []string) {
 		warnings = append(warnings, "that file is the show as it was sent: it must be transcoded again before it can be trimmed")
 	}
 
+	after := v
+	removeEarlierFile(&after, f.Manifest.Root)
+	if _, isDeleted := makingRoom(after); isDeleted {
+		warnings = append(warnings, "this deletes the oldest earlier file that is not kept: it cannot be brought back or traced afterwards")
+	}
+
 	was := f.Details
 	if was == nil {
 		if len(v.TextTracks()) > 0 {
@@ -243,10 +259,12 @@ func undoWarnings(v model.Video, f model.StoredFile) (warnings []string) {
 	}
 	if len(changed) > 0 {
 		warnings = append(warnings, fmt.Sprintf(
-			"captions that were added or changed since then are lost with the current file (%s): download them first", strings.Join(changed, ", ")))
+			"the captions have changed since then (%s). The present ones stay with the current file, and are deleted with it: "+
+				"download them if you need them", strings.Join(changed, ", ")))
 	}
 	if len(v.Chapters) > 0 && !slices.Equal(v.Chapters, was.NextChapters) {
-		warnings = append(warnings, "the chapters were changed since then, and those changes are lost with the current file: copy them first")
+		warnings = append(warnings,
+			"the chapters have changed since then. The present ones stay with the current file, and are deleted with it: copy them if you need them")
 	}
 	return warnings
 }

@@ -58,12 +58,33 @@ func TestAKeptFileOutlivesLaterEditsAndItsViewers(t *testing.T) {
 		t.Errorf("after a day, %v are deleted, and viewers get %v", gone, s.v.Previous)
 	}
 	_, err := fileToRestore(s.v, []model.StoredFile{{Manifest: tracedFile(1)}}, 0)
-	if want := "was deleted on 2030-01-02 12:00 UTC. To bring back another stored file, name it, such as file 1"; !strings.Contains(fmt.Sprint(err), want) {
+	if want := "was deleted on 2030-01-02 12:00 UTC. To bring back another stored file, name it: file 1 (0:00)"; !strings.Contains(fmt.Sprint(err), want) {
 		t.Errorf("an undo after a day: %v", err)
 	}
 
 	if gone := s.deletedAfter(keepFor); !slices.Equal(gone, []string{"file 1"}) {
 		t.Errorf("in the end, %v are deleted", gone)
+	}
+}
+
+func TestAFourthChangeDeletesAFileOnlyIfNoneIsKeptAndSaysSo(t *testing.T) {
+	s := edited(t, false, true, false, false)
+	if roots := s.v.EarlierRoots(); len(roots) != 4 || len(s.v.Previous) != maxPrevious {
+		t.Errorf("with a kept file, %v are stored, and viewers get %v", roots, s.v.Previous)
+	}
+	if root, isDeleted := makingRoom(s.v); root != "file 1" || !isDeleted {
+		t.Errorf("the next change takes %q, and deletes it: %v", root, isDeleted)
+	}
+	if warnings := undoWarnings(s.v, model.StoredFile{Manifest: tracedFile(2)}); !strings.Contains(fmt.Sprint(warnings), "deletes the oldest") {
+		t.Errorf("bringing back the kept file warns %q", warnings)
+	}
+	if warnings := undoWarnings(s.v, model.StoredFile{Manifest: tracedFile(4)}); strings.Contains(fmt.Sprint(warnings), "deletes") {
+		t.Errorf("an ordinary undo warns %q", warnings)
+	}
+
+	s = edited(t, false, false, false, false)
+	if slices.Contains(s.v.EarlierRoots(), "file 1") || !strings.Contains(fmt.Sprint(s.v.Replaced.Notes), "oldest earlier file was deleted") {
+		t.Errorf("%v are stored, with the notes %q", s.v.EarlierRoots(), s.v.Replaced.Notes)
 	}
 }
 

@@ -112,6 +112,23 @@ func (f *cutFlags) describe(v model.Video) string {
 	return fmt.Sprintf("%s of %s, %s", chapterlist.RoundedClock(max(0, until-f.from.seconds)), chapterlist.RoundedClock(whole), part)
 }
 
+// checkInside refuses a time far outside v before anybody is asked about it. The origin decides the close cases.
+func (f *cutFlags) checkInside(v model.Video) error {
+	const op, margin = "internal/cli.checkInside", 1 // seconds
+	if v.Manifest == nil {
+		return nil
+	}
+
+	length := v.Manifest.Duration.Seconds()
+	if f.from.seconds > length+margin {
+		return fault.At(op, fault.Invalid, "--from", "the start is outside the video, which is %s long", chapterlist.Clock(length))
+	}
+	if f.to.seconds > length+margin {
+		return fault.At(op, fault.Invalid, "--to", "the end is outside the video, which is %s long", chapterlist.Clock(length))
+	}
+	return nil
+}
+
 // videoForWarnings reads a video, or returns an empty one: a key may lack videos:read, and the change itself reports a
 // missing video.
 func videoForWarnings(ctx context.Context, c *client.Client, id string) model.Video {
@@ -173,7 +190,12 @@ traced only while it is stored, so pass --keep-previous if you may need that.`,
 			ctx, id := cmd.Context(), model.VideoID(args[0])
 			return api.With(func(c *client.Client) error {
 				v := videoForWarnings(ctx, c, args[0])
-				if err := confirm.Warn(ctx, trimWarnings(v, f, dropPrevious, keepPrevious)...); err != nil {
+				if err := f.checkInside(v); err != nil {
+					return err
+				}
+
+				warnings := append(trimWarnings(v, f, dropPrevious, keepPrevious), earlier.RoomWarning(ctx, c, v)...)
+				if err := confirm.Warn(ctx, warnings...); err != nil {
 					return err
 				}
 

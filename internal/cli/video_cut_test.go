@@ -16,7 +16,8 @@ func tracedVideo(sent *string) http.HandlerFunc {
 			*sent = "POST " + string(body)
 		}
 		if strings.HasSuffix(r.URL.Path, "/earlier_files") {
-			fmt.Fprint(w, `{"files":[{"file":1,"duration_seconds":200,"traced":true,"undo_default":true,"gate_changed":true,"undo_warnings":["the gate has changed"]}]}`)
+			fmt.Fprint(w, `{"files":[{"file":1,"duration_seconds":200,"traced":true,"deleted_by_next_change":true,`+
+				`"undo_default":true,"gate_changed":true,"undo_warnings":["the gate has changed"]}]}`)
 			return
 		}
 		fmt.Fprint(w, `{"id":"v1","traced":true,"manifest":{"duration":130000000000},"previous":[{}],"replaced":{}}`)
@@ -28,6 +29,7 @@ func TestAnAmbiguousTimeIsRefusedAtATerminal(t *testing.T) {
 		"trim v1 --to 1.30 --yes":    "write 1:30 for minutes and seconds, or 1.3s for seconds",
 		"clip v1 --from 1,30":        "write 1:30 for minutes and seconds, or 1.3s for seconds",
 		"trailer v1 --first 2.00":    "write 2:00 for minutes and seconds, or 2s for seconds",
+		"trim v1 --to 10:00":         "the end is outside the video, which is 2:10 long",
 		"clip v1 --from 0.00":        "",
 		"clip v1 --to 1.5":           "",
 		"clip v1 --to 1.75":          "",
@@ -45,12 +47,14 @@ func TestAnAmbiguousTimeIsRefusedAtATerminal(t *testing.T) {
 
 func TestChangesOfATracedFileAskAtATerminalAndWarnScripts(t *testing.T) {
 	for args, want := range map[string]string{
-		"trim v1 --to 1.3s":                        "This keeps 0:01 of 2:10",
-		"trim v1 --from 10":                        "pass --keep-previous",
-		"trim v1 --from 10 --drop-previous":        "cannot be undone, and their copies cannot be traced",
-		"replace v1 https://films.example/new.mp4": "pass --keep-previous",
-		"drop-previous v1":                         "file 1 (3:20). It cannot be brought back, and its copies cannot be traced",
-		"undo v1":                                  "the gate has changed",
+		"trim v1 --to 1.3s":                                        "This keeps 0:01 of 2:10",
+		"trim v1 --from 10":                                        "pass --keep-previous",
+		"trim v1 --from 10 --drop-previous":                        "cannot be undone, and their copies cannot be traced",
+		"replace v1 https://films.example/new.mp4":                 "pass --keep-previous",
+		"trim v1 --from 10 --keep-previous":                        "This deletes file 1 (3:20). It cannot be brought back, and its copies cannot be traced",
+		"replace v1 https://films.example/new.mp4 --keep-previous": "video keep-previous v1 --file 1",
+		"drop-previous v1":                                         "file 1 (3:20). It cannot be brought back, and its copies cannot be traced",
+		"undo v1":                                                  "the gate has changed",
 	} {
 		for _, keyboard := range []io.Reader{strings.NewReader("n\n"), nil} {
 			var sent string

@@ -39,7 +39,8 @@ unfinished upload. FILE can also be an address, which the origin fetches.`,
 			return api.With(func(c *client.Client) error {
 				ctx := cmd.Context()
 				v := videoForWarnings(ctx, c, args[0])
-				if err := confirm.Warn(ctx, earlier.TracingWarning(v, file.keepPrevious)...); err != nil {
+				warnings := append(earlier.TracingWarning(v, file.keepPrevious), earlier.RoomWarning(ctx, c, v)...)
+				if err := confirm.Warn(ctx, warnings...); err != nil {
 					return err
 				}
 

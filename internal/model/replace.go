@@ -70,6 +70,8 @@ type FileStatus struct {
 	Kept        bool      `json:"kept"`
 	ReplacedAt  time.Time `json:"replaced_at,omitzero"`
 	StoredUntil time.Time `json:"stored_until"`
+	// DeletedNext is true for the file that the next trim or replacement would delete before its time.
+	DeletedNext bool `json:"deleted_by_next_change"`
 	// IsDefault is true for the file that an undo brings back if it names none.
 	IsDefault    bool     `json:"undo_default"`
 	GateChanged  bool     `json:"gate_changed"`

@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -37,7 +38,11 @@ func Describe(id model.VideoID, f model.FileStatus) string {
 	if !f.IsDefault {
 		command += fmt.Sprintf(" --file %d", f.File)
 	}
-	return fmt.Sprintf("%s %s until %s: %s", name(f), possible, date(f.StoredUntil), command)
+	until := date(f.StoredUntil)
+	if f.DeletedNext {
+		until += ", or the next change"
+	}
+	return fmt.Sprintf("%s %s until %s: %s", name(f), possible, until, command)
 }
 
 func name(f model.FileStatus) string {
@@ -58,6 +63,27 @@ func TracingWarning(v model.Video, keep bool) []string {
 	}
 	return []string{"This video is traced. Copies of its current file can be traced only while that file is stored, " +
 		"which is a day at most. To keep it, pass --keep-previous, or run in time: streamgate video keep-previous " + string(v.ID)}
+}
+
+// RoomWarning names the earlier file that a new file for v would delete, if any.
+func RoomWarning(ctx context.Context, c *client.Client, v model.Video) []string {
+	if len(v.Previous) == 0 {
+		return nil
+	}
+
+	files, _ := Files(ctx, c, string(v.ID)) // an older origin lacks the list
+	i := slices.IndexFunc(files, func(f model.FileStatus) bool { return f.DeletedNext })
+	if i < 0 {
+		return nil
+	}
+
+	remedy := fmt.Sprintf("The video has no room for another earlier file. To go back to that one instead: streamgate video undo %s --file %d",
+		v.ID, files[i].File)
+	lines := append(DropWarning(files[i:i+1]), remedy)
+	if files[i].Traced {
+		lines = append(lines, fmt.Sprintf("To keep it: streamgate video keep-previous %s --file %d", v.ID, files[i].File))
+	}
+	return lines
 }
 
 // DropWarning says what deleting the earlier files of v ends.

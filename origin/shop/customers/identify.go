@@ -17,10 +17,11 @@ const maxHistory = 20
 
 // Why a wallet is not given a buyer's name, the weightiest first.
 const (
-	LinkReplaced  = "link_replaced"  // an order got a new link after the wallet had its pass
-	Recovered     = "recovered"      // a pass was recovered by email, from the wallet or into it
-	SeveralBuyers = "several_buyers" // it has had the passes of different people
-	MovedHere     = "moved_here"     // a pass was moved into it, and it has claimed none itself
+	LinkReplaced   = "link_replaced"   // an order got a new link after the wallet had its pass
+	Recovered      = "recovered"       // a pass was recovered by email, from the wallet or into it
+	AddressChanged = "address_changed" // an order got another email address after the wallet had its pass
+	SeveralBuyers  = "several_buyers"  // it has had the passes of different people
+	MovedHere      = "moved_here"      // a pass was moved into it, and it has claimed none itself
 )
 
 // Identity is what the origin knows about the owner of a wallet. It is for accusations, so it errs on the side of naming
@@ -129,7 +130,8 @@ func (h *Holding) bestStay(w model.Wallet) int {
 
 // isClaim reports whether a wallet got its pass with a link that nobody has questioned since.
 func isClaim(s passes.Stay) bool {
-	return !s.IsDisputed() && (s.Arrival == passes.ByMinting || s.Arrival == passes.ByNewLink)
+	isQuestioned := s.IsDisputed() || !s.AddressChangedAt.IsZero()
+	return !isQuestioned && (s.Arrival == passes.ByMinting || s.Arrival == passes.ByNewLink)
 }
 
 func (t Tenure) isOrdered() bool { return t.holding.order != nil }
@@ -148,6 +150,8 @@ func doubtAbout(history []Tenure) string {
 		return LinkReplaced
 	case has(func(t Tenure) bool { return t.stay.IsDisputed() }):
 		return Recovered
+	case has(func(t Tenure) bool { return !t.stay.AddressChangedAt.IsZero() }):
+		return AddressChanged
 	case hasSeveralBuyers(history):
 		return SeveralBuyers
 	case has(Tenure.isOrdered) && !has(Tenure.isClaimed):

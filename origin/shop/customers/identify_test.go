@@ -26,6 +26,7 @@ func TestAWalletIsOnlyNamedIfNothingSuggestsAnotherOwner(t *testing.T) {
 	stolen := []passes.Stay{{Wallet: bob, Relinked: true, Displaced: true}, {Wallet: ada, Arrival: passes.ByNewLink}}
 	recovered := []passes.Stay{{Wallet: ada, Recovered: true, Displaced: true}, {Wallet: bob, Arrival: passes.ByRecovery}}
 	moved := []passes.Stay{claimed, {Wallet: bob, Arrival: passes.BySigning}}
+	readdressed := passes.Stay{Wallet: bob, AddressChangedAt: time.Date(2000, 1, 2, 0, 0, 0, 0, time.UTC)}
 	after := func(stays ...passes.Stay) func(*shop) { return func(s *shop) { s.adasOrder(stays...) } }
 	sold := func(s *shop) {
 		s.adasOrder(claimed)
@@ -39,15 +40,16 @@ func TestAWalletIsOnlyNamedIfNothingSuggestsAnotherOwner(t *testing.T) {
 		canTakeBack bool
 		says        string
 	}{
-		"a buyer":            {after(claimed), ada, "Ada", "", true, "claimed order order-1. It still has the pass."},
-		"a thief":            {after(stolen...), bob, "", "link_replaced", false, "link on 1 January 2000. The wallet may not be"},
-		"the thief's victim": {after(stolen...), ada, "Ada", "", true, "with a link that replaced an earlier one"},
-		"recovered from":     {after(recovered...), ada, "", "recovered", false, "recovered by email on 1 January 2000"},
-		"recovered into":     {after(recovered...), bob, "", "recovered", false, "Ask the buyer"},
-		"moved from":         {after(moved...), ada, "Ada", "", true, "since moved the pass to " + bob.String()},
-		"moved into":         {after(moved...), bob, "", "moved_here", true, "the previous holder signed"},
-		"sold from":          {sold, ada, "Ada", "", false, "is now in " + bob.String()},
-		"sold to":            {sold, bob, "", "", true, "by a transfer or a resale"},
+		"a buyer":             {after(claimed), ada, "Ada", "", true, "claimed order order-1. It still has the pass."},
+		"a thief":             {after(stolen...), bob, "", "link_replaced", false, "link on 1 January 2000. The wallet may not be"},
+		"the thief's victim":  {after(stolen...), ada, "Ada", "", true, "with a link that replaced an earlier one"},
+		"recovered from":      {after(recovered...), ada, "", "recovered", false, "recovered by email on 1 January 2000"},
+		"recovered into":      {after(recovered...), bob, "", "recovered", false, "Ask the buyer"},
+		"a corrected address": {after(readdressed), bob, "", "address_changed", false, "another email address on 2 January 2000"},
+		"moved from":          {after(moved...), ada, "Ada", "", true, "since moved the pass to " + bob.String()},
+		"moved into":          {after(moved...), bob, "", "moved_here", true, "the previous holder signed"},
+		"sold from":           {sold, ada, "Ada", "", false, "is now in " + bob.String()},
+		"sold to":             {sold, bob, "", "", true, "by a transfer or a resale"},
 		"two people's links": {func(s *shop) {
 			s.adasOrder(claimed)
 			s.order(club, "2", "Bob", "", ada, 0)

@@ -77,7 +77,7 @@ func (t *Tenure) arrival() (how, sentence string) {
 
 // dispute says why the wallet may not be the buyer's; nothing if there is no such reason.
 func (t *Tenure) dispute() string {
-	var relinked, recovered string
+	var relinked, recovered, readdressed string
 	switch {
 	case !t.stay.Relinked:
 	case t.ReplacedAt.IsZero():
@@ -88,11 +88,14 @@ func (t *Tenure) dispute() string {
 	if t.stay.Recovered {
 		recovered = fmt.Sprintf("The pass was recovered by email%s.", on(t.RecoveredAt))
 	}
+	if !t.stay.AddressChangedAt.IsZero() {
+		readdressed = fmt.Sprintf("The order got another email address%s.", on(t.stay.AddressChangedAt))
+	}
 
 	if !t.isOrdered() || t.isClaimed() {
 		return ""
 	}
-	return sentences(relinked, recovered, "The wallet may not be the buyer's.")
+	return sentences(relinked, recovered, readdressed, "The wallet may not be the buyer's.")
 }
 
 // whereabouts says who has the pass now, and whom taking it back would affect.

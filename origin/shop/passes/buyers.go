@@ -120,7 +120,7 @@ func (s Buyers) TrustMailbox(contract model.Address, id, address string) (Order,
 	o.Withheld = false
 	if o.ID != "" { // an erased order stays erased
 		o.Readdressed = o.isReaddressedAfter(n)
-		o.Email = cmp.Or(n.Email, o.Email)
+		o.setEmail(cmp.Or(n.Email, o.Email))
 	}
 	if was.Withheld || was.Email != o.Email {
 		err = s.commit(c, &o)

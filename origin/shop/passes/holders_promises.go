@@ -131,6 +131,8 @@ type Stay struct {
 	// Relinked and Recovered are set unless the wallet is known to have got the pass after the order's last new link, and
 	// its last recovery. Either may have undone a theft.
 	Relinked, Recovered bool
+	// AddressChangedAt is set if the order got another email address after the wallet had its pass.
+	AddressChangedAt time.Time
 	// Displaced is set if such a step has taken the pass from the wallet, or was meant to.
 	Displaced bool
 }
@@ -219,6 +221,9 @@ func markDisputes(stays []Stay, o *order, p *pass) {
 			stay.Relinked = stay.Arrival != ByNewLink || isLeaving || p.last().State == Failed
 		}
 
+		if o.AddressChangedAt.After(since) {
+			stay.AddressChangedAt = o.AddressChangedAt
+		}
 		stay.Recovered = o.RecoveredAt.After(since)
 		wasMeant := stay.Relinked && !o.RelinkedAt.IsZero()
 		stay.Displaced = wasMeant || (isLeaving && stay.IsDisputed())

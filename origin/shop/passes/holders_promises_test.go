@@ -18,7 +18,7 @@ func TestStaysTellWhichWalletsMayNotBeTheBuyers(t *testing.T) {
 		return history{MovedTo: second, Changes: []change{ch}}
 	}
 
-	// The first wallet claims on day 2. A "?" marks a disputed stay, and a "!" a displaced one.
+	// The first wallet claims on day 2. A "?" marks a disputed stay, a "!" a displaced one, and an "@" a later address.
 	for name, c := range map[string]struct {
 		order   order
 		history history
@@ -41,6 +41,11 @@ func TestStaysTellWhichWalletsMayNotBeTheBuyers(t *testing.T) {
 		"a recovery undone": {order{Generation: 2, RecoveredAt: day(3), RelinkedAt: day(4)},
 			history{MovedTo: first, Former: []model.Wallet{second}, ReclaimedAt: day(5)}, "minted?! unknown?! link"},
 
+		"readdressed before the claim": {order{Generation: 1, AddressChangedAt: day(1)}, history{}, "minted"},
+		"readdressed after the claim":  {order{Generation: 1, AddressChangedAt: day(3)}, history{}, "minted@"},
+		"readdressed for a new link": {order{Generation: 2, RelinkedAt: day(3), AddressChangedAt: day(4)},
+			history{MovedTo: second, ReclaimedAt: day(5)}, "minted?!@ link"},
+
 		"release 0.5: the new link is unused": {order{Generation: 2, Replacing: true}, history{}, "minted?!"},
 		"release 0.5: it was used":            {order{Generation: 2}, moved(change{AskedAt: day(3), ByTeam: true}), "minted?! link"},
 		"release 0.5: it was used long ago":   {order{Generation: 2}, history{MovedTo: second}, "minted?! unknown?"},
@@ -56,10 +61,31 @@ func TestStaysTellWhichWalletsMayNotBeTheBuyers(t *testing.T) {
 			if stay.Displaced {
 				text += "!"
 			}
+			if !stay.AddressChangedAt.IsZero() {
+				text += "@"
+			}
 			got = append(got, text)
 		}
 		if strings.Join(got, " ") != c.want {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestOnlyAnotherMailboxCountsAsAChangeOfAddress(t *testing.T) {
+	for _, c := range []struct {
+		order     order
+		isChanged bool
+	}{
+		{order{ID: "1042"}, false},
+		{order{ID: "1042", Email: "Dora@yard.example"}, false},
+		{order{ID: "1042", Email: "cara@yard.example"}, true},
+		{order{ID: "cara@yard.example"}, true},
+	} {
+		o := c.order
+		o.setEmail("dora@yard.example")
+		if o.AddressChangedAt.IsZero() == c.isChanged || o.email() != "dora@yard.example" {
+			t.Errorf("%+v became %+v", c.order, o)
 		}
 	}
 }

@@ -41,6 +41,8 @@ type order struct {
 	Withheld    bool      `json:"withheld,omitempty"`
 	RecoveredAt time.Time `json:"recovered_at,omitzero"` // when its pass last followed the mailbox
 	RelinkedAt  time.Time `json:"relinked_at,omitzero"`  // when its link took the place of another; zero from release 0.5
+	// AddressChangedAt is when its address last took the place of another; zero from release 0.5.
+	AddressChangedAt time.Time `json:"address_changed_at,omitzero"`
 	// Readdressed is set if its address comes from a request without its name. Emails then omit the name, because that
 	// caller may have chosen a mailbox of its own.
 	Readdressed bool `json:"readdressed,omitempty"`

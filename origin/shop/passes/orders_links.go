@@ -127,7 +127,7 @@ func (c *collection) setTerms(o *order, n NewOrder, known bool) (changed bool) {
 		if known {
 			o.Readdressed = o.isReaddressedAfter(n)
 		}
-		o.Email = n.Email
+		o.setEmail(n.Email)
 		changed = true
 	}
 	isUnclaimed := c.passes[o.Number] == nil
@@ -140,6 +140,15 @@ func (c *collection) setTerms(o *order, n NewOrder, known bool) (changed bool) {
 		changed = true
 	}
 	return changed
+}
+
+// setEmail notes when an address replaces another, because whoever reads the earlier mailbox may have used the link.
+func (o *order) setEmail(address string) {
+	before := o.email()
+	o.Email = address
+	if before != "" && walletlist.EmailKey(before) != walletlist.EmailKey(o.email()) {
+		o.AddressChangedAt = time.Now().UTC()
+	}
 }
 
 // isReaddressedAfter returns the order's Readdressed for when it has taken the address of a request.

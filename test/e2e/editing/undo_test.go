@@ -62,7 +62,7 @@ func TestAnUndoBringsBackFramesCaptionsAndChapters(t *testing.T) {
 
 	// The origin is killed before the undo, and again as soon as it has answered.
 	s.crash()
-	s.says("undo "+id, "added or changed since then are lost with the current file (fr)", "lasts 0:12")
+	s.says("undo "+id, "the captions have changed since then (fr)", "lasts 0:12")
 	s.crash()
 	if got := s.content(id); got != before {
 		t.Errorf("after the undo\n got %s\nwant %s", got, before)

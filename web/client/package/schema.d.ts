@@ -6966,7 +6966,7 @@ export interface components {
              * @description Why the wallet may not be a buyer's. With it, `name`, `email`, `order_id` and `customer` are missing.
              * @enum {string}
              */
-            doubt?: "link_replaced" | "recovered" | "several_buyers" | "moved_here";
+            doubt?: "link_replaced" | "recovered" | "address_changed" | "several_buyers" | "moved_here";
             /** @description Sentences about the wallet as a whole. */
             detail?: string;
             /** @description Up to 20 passes that the wallet has or had, the disputed ones first. */
@@ -7288,6 +7288,8 @@ export interface components {
             gate_changed: boolean;
             /** @description What an undo would lose or change, in words. */
             undo_warnings?: string[];
+            /** @description Whether the next trim or replacement would delete it before stored_until, to make room. */
+            deleted_by_next_change: boolean;
         };
         /** @description A file that was replaced. */
         PreviousFile: {

@@ -710,7 +710,7 @@ const file_streamgate_api_v1_trace_proto_rawDesc = "" +
 	"bitsNeeded\x12\x1c\n" +
 	"\x05notes\x18\x0e \x03(\tB\x06\x8a\xe7\x18\x02h\x01R\x05notesB\t\n" +
 	"\a_reasonB\t\n" +
-	"\a_detail\"\xd2\x03\n" +
+	"\a_detail\"\xe2\x03\n" +
 	"\n" +
 	"TraceMatch\x12%\n" +
 	"\x06wallet\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
@@ -721,8 +721,8 @@ const file_streamgate_api_v1_trace_proto_rawDesc = "" +
 	"\x04name\x18\x04 \x01(\tH\x00R\x04name\x88\x01\x01\x12\x19\n" +
 	"\x05email\x18\x05 \x01(\tH\x01R\x05email\x88\x01\x01\x12\x1e\n" +
 	"\border_id\x18\x06 \x01(\tH\x02R\aorderId\x88\x01\x01\x12\x1f\n" +
-	"\bcustomer\x18\a \x01(\tH\x03R\bcustomer\x88\x01\x01\x12R\n" +
-	"\x05doubt\x18\b \x01(\tB7\x8a\xe7\x183\x121link_replaced recovered several_buyers moved_hereH\x04R\x05doubt\x88\x01\x01\x12\x1b\n" +
+	"\bcustomer\x18\a \x01(\tH\x03R\bcustomer\x88\x01\x01\x12b\n" +
+	"\x05doubt\x18\b \x01(\tBG\x8a\xe7\x18C\x12Alink_replaced recovered address_changed several_buyers moved_hereH\x04R\x05doubt\x88\x01\x01\x12\x1b\n" +
 	"\x06detail\x18\t \x01(\tH\x05R\x06detail\x88\x01\x01\x12>\n" +
 	"\ahistory\x18\n" +
 	" \x03(\v2\x1c.streamgate.api.v1.TracePassB\x06\x8a\xe7\x18\x02h\x01R\ahistoryB\a\n" +

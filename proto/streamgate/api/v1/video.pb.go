@@ -1111,9 +1111,11 @@ type EarlierFile struct {
 	// Whether an undo needs use_current_gate.
 	GateChanged bool `protobuf:"varint,8,opt,name=gate_changed,json=gateChanged,proto3" json:"gate_changed,omitempty"`
 	// What an undo would lose or change, in words.
-	UndoWarnings  []string `protobuf:"bytes,9,rep,name=undo_warnings,json=undoWarnings,proto3" json:"undo_warnings,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	UndoWarnings []string `protobuf:"bytes,9,rep,name=undo_warnings,json=undoWarnings,proto3" json:"undo_warnings,omitempty"`
+	// Whether the next trim or replacement would delete it before stored_until, to make room.
+	DeletedByNextChange bool `protobuf:"varint,10,opt,name=deleted_by_next_change,json=deletedByNextChange,proto3" json:"deleted_by_next_change,omitempty"`
+	unknownFields       protoimpl.UnknownFields
+	sizeCache           protoimpl.SizeCache
 }
 
 func (x *EarlierFile) Reset() {
@@ -1207,6 +1209,13 @@ func (x *EarlierFile) GetUndoWarnings() []string {
 		return x.UndoWarnings
 	}
 	return nil
+}
+
+func (x *EarlierFile) GetDeletedByNextChange() bool {
+	if x != nil {
+		return x.DeletedByNextChange
+	}
+	return false
 }
 
 // A file that was replaced.
@@ -3617,7 +3626,7 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\bKeptFile\x12\x12\n" +
 	"\x04file\x18\x01 \x01(\x05R\x04file\x12\x12\n" +
 	"\x04root\x18\x02 \x01(\tR\x04root\x120\n" +
-	"\x05until\x18\x03 \x01(\v2\x1a.google.protobuf.TimestampR\x05until\"\xfc\x02\n" +
+	"\x05until\x18\x03 \x01(\v2\x1a.google.protobuf.TimestampR\x05until\"\xb1\x03\n" +
 	"\vEarlierFile\x12\x12\n" +
 	"\x04file\x18\x01 \x01(\x05R\x04file\x12)\n" +
 	"\x10duration_seconds\x18\x02 \x01(\x01R\x0fdurationSeconds\x12\x16\n" +
@@ -3628,7 +3637,9 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\fstored_until\x18\x06 \x01(\v2\x1a.google.protobuf.TimestampR\vstoredUntil\x12!\n" +
 	"\fundo_default\x18\a \x01(\bR\vundoDefault\x12!\n" +
 	"\fgate_changed\x18\b \x01(\bR\vgateChanged\x12+\n" +
-	"\rundo_warnings\x18\t \x03(\tB\x06\x8a\xe7\x18\x02h\x01R\fundoWarningsB\x0e\n" +
+	"\rundo_warnings\x18\t \x03(\tB\x06\x8a\xe7\x18\x02h\x01R\fundoWarnings\x123\n" +
+	"\x16deleted_by_next_change\x18\n" +
+	" \x01(\bR\x13deletedByNextChangeB\x0e\n" +
 	"\f_replaced_at\"T\n" +
 	"\fPreviousFile\x12\x12\n" +
 	"\x04root\x18\x01 \x01(\tR\x04root\x120\n" +

@@ -11,7 +11,7 @@ import { duration, type Video } from '../types';
 import { ConfirmButton, Fault } from '../ui/bits';
 import { useAct } from '../use';
 import { Choice } from '../video/choice';
-import { canKeep, KeepChoice, tracingWarning } from '../video/earlier';
+import { canKeep, KeepChoice, tracingWarning, useRoomWarning } from '../video/earlier';
 import { NextFile } from '../video/replace';
 import type { SectionProps } from '../video/section';
 import { canBeCut, Frames } from './frames';
@@ -79,6 +79,7 @@ function Editor({ video: v, save, started }: SectionProps & { started: (record: 
   const [dropPrevious, setDropPrevious] = useState(false);
   const [wantsToKeep, setWantsToKeep] = useState(true);
   const keeps = wantsToKeep && canKeep(v) && !dropPrevious;
+  const roomWarning = useRoomWarning(v);
   const act = useAct();
   const [first, end] = [frames.typed(from), frames.typed(until)];
   const problem = problemOf(frames, first, end);
@@ -118,7 +119,7 @@ function Editor({ video: v, save, started }: SectionProps & { started: (record: 
           <ConfirmButton
             class="main"
             label={t('Trim the video')}
-            question={`${t('Keep {length} of {whole}? The link stays the same. Encoding again costs a little quality.', kept)} ${aboutOldFile(v, dropPrevious, keeps)}`}
+            question={`${t('Keep {length} of {whole}? The link stays the same. Encoding again costs a little quality.', kept)} ${aboutOldFile(v, dropPrevious, keeps)} ${roomWarning}`.trim()}
             yes={t('Trim')}
             does={trim}
           />

@@ -38,13 +38,30 @@ export function tracingWarning(v: Video, keeps: boolean): string {
     : t('After a day, copies of the old file cannot be traced.');
 }
 
-export function EarlierFiles(part: SectionProps): JSX.Element | null {
-  const { video: v, save } = part;
+function useEarlierFiles(v: Video): EarlierFile[] {
   const hasAny = !!(v.previous?.length || v.kept?.length);
   const list = useLoad<{ files: EarlierFile[] }>(hasAny ? `/v1/videos/${v.id}/earlier_files` : null);
   useEffect(list.reload, [v.version]);
-  const files = list.data?.files ?? [];
-  if (!hasAny || files.length === 0) return null;
+  return (hasAny && list.data?.files) || [];
+}
+
+/** Names the earlier file that a new file would delete. Empty if the video has room for another. */
+export function useRoomWarning(v: Video): string {
+  const f = useEarlierFiles(v).find((file) => file.deleted_by_next_change);
+  if (!f) return '';
+  return joined([
+    t('To make room, this deletes earlier file {number} ({length}) for good.', {
+      number: f.file,
+      length: clock(f.duration_seconds),
+    }),
+    f.traced && t('Its copies cannot be traced afterwards, unless you first keep it under “The file”.'),
+  ]);
+}
+
+export function EarlierFiles(part: SectionProps): JSX.Element | null {
+  const { video: v, save } = part;
+  const files = useEarlierFiles(v);
+  if (files.length === 0) return null;
 
   const until = v.previous?.at(-1)?.until;
   const toDelete = files.filter((f) => !f.kept);
@@ -100,7 +117,8 @@ function Earlier({ video: v, save, busy, file: f }: SectionProps & { file: Earli
       <p class="note">
         {f.traced
           ? t('You can bring it back, and trace its copies, until {when}.', { when })
-          : t('You can bring it back until {when}.', { when })}
+          : t('You can bring it back until {when}.', { when })}{' '}
+        {f.deleted_by_next_change && t('The next trim or replacement deletes it.')}
       </p>
       <div class="buttons up1">
         <ConfirmButton

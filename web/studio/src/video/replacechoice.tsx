@@ -11,7 +11,7 @@ import { type Caption, duration } from '../types';
 import { metadataOf, type Options, UploadOptions } from '../upload/options';
 import { send } from '../upload/uploads';
 import { useAct } from '../use';
-import { canKeep, KeepChoice, tracingWarning } from './earlier';
+import { canKeep, KeepChoice, tracingWarning, useRoomWarning } from './earlier';
 import { lengthOf } from './filelength';
 import type { SectionProps } from './section';
 
@@ -33,6 +33,7 @@ export function ReplaceChoice({ video: v, save, busy }: SectionProps): JSX.Eleme
   const [asked, setAsked] = useState<{ file: File; length: number; tracks: number }>();
   const [wantsToKeep, setWantsToKeep] = useState(true);
   const keeps = wantsToKeep && canKeep(v);
+  const roomWarning = useRoomWarning(v);
   const chapters = v.chapters ?? [];
   const start = (file: File): void => {
     setAsked(undefined);
@@ -43,7 +44,7 @@ export function ReplaceChoice({ video: v, save, busy }: SectionProps): JSX.Eleme
     const tracks =
       (await call<{ captions: Caption[] | null }>('GET', `/v1/videos/${v.id}/captions`)).captions?.length ?? 0;
     const length = tracks + chapters.length > 0 ? await lengthOf(file) : duration(v);
-    if (fits(length) && !v.traced) start(file);
+    if (fits(length) && !v.traced && !roomWarning) start(file);
     else setAsked({ file, length, tracks });
   };
   if (!asked) {
@@ -75,7 +76,8 @@ export function ReplaceChoice({ video: v, save, busy }: SectionProps): JSX.Eleme
     length > 0
       ? t('The new file lasts {next}, the old one {now}', { next: clock(length), now: clock(duration(v)) })
       : t('The new file may have another length');
-  const title = differs ? aboutLength : t('Replace the file of a traced video?');
+  const question = v.traced ? t('Replace the file of a traced video?') : t('Replace the file?');
+  const title = differs ? aboutLength : question;
   return (
     <div class="notice up2" role="alertdialog" aria-label={title}>
       <div>
@@ -94,6 +96,7 @@ export function ReplaceChoice({ video: v, save, busy }: SectionProps): JSX.Eleme
           <p>{t('Your chapters are kept. Check afterwards that they still fit.')}</p>
         )}
         {v.traced && <p>{tracingWarning(v, keeps)}</p>}
+        {roomWarning && <p>{roomWarning}</p>}
         <KeepChoice video={v} on={keeps} disabled={busy} set={setWantsToKeep} />
         <div class="buttons">
           <button type="button" onClick={() => start(file)}>

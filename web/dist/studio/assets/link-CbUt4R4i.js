@@ -1,1 +1,0 @@
-import{En as e,Ft as t,gn as n,jn as r}from"./frame-DxV-iEhe.js";function i(){return t()?n(`a`,{href:e(`setup`),children:r(`Open Setup`)}):null}export{i as t};

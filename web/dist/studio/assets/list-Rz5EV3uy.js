@@ -1,1 +1,0 @@
-export{t as PassList}from"./list-DEuq79Pt.js";

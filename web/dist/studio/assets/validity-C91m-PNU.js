@@ -1,1 +1,0 @@
-import{zt as e}from"./frame-DxV-iEhe.js";var t=t=>Date.parse(t)-Date.now()>e/2*1e3;export{t};

@@ -1,1 +1,0 @@
-import{mn as e}from"./frame-DxV-iEhe.js";var t=t=>/^[a-z]+ /.test(t)?e(t):t;export{t};
