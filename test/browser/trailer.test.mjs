@@ -130,6 +130,18 @@ step('a second trim is undone', async () => {
   await reads('The video is now 0:14 long.');
 });
 
+step('a fourth change says which file it would delete', async () => {
+  await reads('The next trim or replacement deletes it.');
+  await studio.press('Choose the part to keep');
+  await section('Trim').getByLabel('End', { exact: true }).fill('0:02');
+  await studio.press('Trim the video');
+  await reads('To make room, this deletes earlier file 1 (');
+
+  const question = page.getByRole('alertdialog');
+  await studio.review('trim-room', question);
+  await question.getByRole('button', { name: 'Cancel' }).click();
+});
+
 step('the owner downloads it', async () => {
   await guide.see(page, 'The file');
   const [download] = await Promise.all([page.waitForEvent('download'), guide.press(page, 'Download')]);
