@@ -100,11 +100,11 @@ func (f *cutFlags) describe(v model.Video) string {
 		end = f.to.String()
 	}
 	part := fmt.Sprintf("from %s to %s", chapterlist.Clock(f.from.seconds), end)
-	if v.Manifest == nil {
+	whole, isKnown := lengthToCut(v)
+	if !isKnown {
 		return "the video " + part
 	}
 
-	whole := v.Manifest.Duration.Seconds()
 	until := whole
 	if f.to.given {
 		until = min(whole, f.to.seconds)
@@ -115,11 +115,11 @@ func (f *cutFlags) describe(v model.Video) string {
 // checkInside refuses a time far outside v before anybody is asked about it. The origin decides the close cases.
 func (f *cutFlags) checkInside(v model.Video) error {
 	const op, margin = "internal/cli.checkInside", 1 // seconds
-	if v.Manifest == nil {
+	length, isKnown := lengthToCut(v)
+	if !isKnown {
 		return nil
 	}
 
-	length := v.Manifest.Duration.Seconds()
 	if f.from.seconds > length+margin {
 		return fault.At(op, fault.Invalid, "--from", "the start is outside the video, which is %s long", chapterlist.Clock(length))
 	}
@@ -127,6 +127,14 @@ func (f *cutFlags) checkInside(v model.Video) error {
 		return fault.At(op, fault.Invalid, "--to", "the end is outside the video, which is %s long", chapterlist.Clock(length))
 	}
 	return nil
+}
+
+// lengthToCut returns the length of v in seconds. A show has none until its recording is transcoded.
+func lengthToCut(v model.Video) (seconds float64, isKnown bool) {
+	if v.Manifest == nil || v.Manifest.IsShow() {
+		return 0, false
+	}
+	return v.Manifest.Duration.Seconds(), true
 }
 
 // videoForWarnings reads a video, or returns an empty one: a key may lack videos:read, and the change itself reports a

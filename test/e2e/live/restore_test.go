@@ -13,10 +13,11 @@ import (
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/marked"
 	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
-func TestARecordingInAV1OrdersAndPasskeysSurviveARestoreAndAMigration(t *testing.T) {
+func TestARecordingInAV1OrdersPasskeysAndKeptFilesSurviveARestoreAndAMigration(t *testing.T) {
 	db, key := database(t), filepath.Join(t.TempDir(), "backup.key")
 	backups, restored := t.TempDir(), filepath.Join(t.TempDir(), "restored")
 	d, ctx := harness.Demo(t), t.Context()
@@ -54,6 +55,8 @@ func TestARecordingInAV1OrdersAndPasskeysSurviveARestoreAndAMigration(t *testing
 	noError(t, err, ended)
 	_, frames := d.PlayAV1(t, d.Edges[0], d.LoginAs(t, d.Edges[0], viewer), id)
 
+	lesson := withKeptFile(t, d)
+
 	check := func(emptyCache string) harness.Session {
 		t.Helper()
 		edge := d.AddNode(t, emptyCache, "edge-1", model.EdgeRole).Base
@@ -78,6 +81,11 @@ func TestARecordingInAV1OrdersAndPasskeysSurviveARestoreAndAMigration(t *testing
 	check("edge-3")
 	run("migrate", "--config", config, "--database-file", db, "--content", t.TempDir())
 	session := check("edge-4")
+	d.VideoCommand(t, "undo", lesson, "--file", "1")
+	download := d.VideoCommand(t, "download", lesson, "-o", filepath.Join(t.TempDir(), "lesson.mp4"))
+	if got := marked.Frames(t, download); len(got) != 100 || got[99] != 99 {
+		t.Errorf("the kept file has the frames %v", got)
+	}
 
 	bob := d.Wallet(t, "bob").Address
 	if d.Claim(t, cancelled, bob) == nil {
@@ -89,4 +97,14 @@ func TestARecordingInAV1OrdersAndPasskeysSurviveARestoreAndAMigration(t *testing
 	wait.Eventually(t, "the cut-off", func(ctx context.Context) error {
 		return d.Refused(ctx, session.HLSAV1, http.StatusForbidden, "right-lost")
 	})
+}
+
+// withKeptFile returns a trimmed video whose first file, of 100 frames, is stored only for tracing.
+func withKeptFile(t *testing.T, c *harness.Cluster) (id string) {
+	t.Helper()
+	film := marked.Film{Num: 25, Den: 1, Seconds: 4, Tracks: 1}
+	id = c.VideoCommand(t, "upload", film.Make(t, "lesson.mp4"), "--trace", "--wait")
+	c.VideoCommand(t, "trim", id, "--to", "2", "--keep-previous", "--wait")
+	c.VideoCommand(t, "drop-previous", id)
+	return id
 }
