@@ -14,7 +14,8 @@ type leak struct {
 	name, filters string
 	crf           int
 	seconds       int  // of the film; 0 for all of the excerpt
-	ofTwo         bool // it may name either wallet, or nobody
+	ofTwo         bool // it may name either wallet
+	isTooShort    bool // it may name nobody
 	hasWebcam     bool
 }
 
@@ -33,7 +34,7 @@ func BenchmarkCopies(b *testing.B) {
 	noError(b, err)
 
 	b.Run("Film", func(b *testing.B) {
-		film := traced.Footage{Clips: *clips, Width: 1280, Height: 720, Rate: 25, Seconds: *seconds + 2*margin, Seed: 1}
+		film := traced.Footage{Clips: *clips, Width: 1280, Height: 720, Rate: 25, Seconds: max(*seconds, *average) + 2*margin, Seed: 1}
 		s := newStage(b, film.Write, *seconds)
 		s.run(&recording{name: "screen recording", rate: 15}, copiesOfFilm())
 	})
@@ -56,8 +57,8 @@ func copiesOfFilm() []leak {
 		{name: "15 fps", filters: "fps=15," + half, crf: 30},
 		{name: "brighter", filters: half + ",eq=brightness=.08:contrast=1.15:gamma=1.2", crf: 30},
 		{name: "mirrored", filters: half + ",hflip", crf: 30},
-		{name: "two, spliced", filters: "overlay=enable='lt(mod(t,24),12)'," + half, crf: 30, ofTwo: true},
-		{name: "two, averaged", filters: "blend=all_mode=average," + half, crf: 30, ofTwo: true},
+		{name: "two, spliced", filters: "overlay=enable='lt(mod(t,24),12)'," + half, crf: 30, ofTwo: true, isTooShort: true},
+		{name: "two, averaged", filters: "blend=all_mode=average," + half, crf: 30, seconds: *average, ofTwo: true},
 		{name: "turned 90", filters: half + ",transpose=clock", crf: 30, seconds: *short},
 		{name: "turned 180", filters: half + ",hflip,vflip", crf: 30, seconds: *short},
 		{name: "turned 270", filters: half + ",transpose=cclock", crf: 30, seconds: *short},

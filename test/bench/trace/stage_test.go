@@ -33,6 +33,7 @@ var (
 	clips   = flag.String("footage", "../../artifacts/footage", "folder with the clips")
 	seconds = flag.Int("seconds", 300, "length of the longer copies of the film")
 	short   = flag.Int("excerpt", 200, "length of the other copies at normal speed; a turned one at another speed needs 168")
+	average = flag.Int("average", 480, "length of the average of two copies, which shows only the bits that both have")
 	viewers = flag.Int("viewers", 100_000, "recorded viewers")
 	keep    = flag.String("keep", "", "folder in which the copies stay")
 )
@@ -109,7 +110,7 @@ func (s *stage) run(screen *recording, copies []leak) {
 	noError(s.b, making.Wait())
 }
 
-// newStage publishes the film that write makes, which is two margins longer than its excerpts.
+// newStage publishes the film that write makes, which is two margins longer than its longest excerpt.
 func newStage(b *testing.B, write func(ctx context.Context, path string) error, seconds int) *stage {
 	s := &stage{Deployment: harness.Deploy(b), b: b, dir: b.TempDir(), seconds: seconds}
 	if *keep != "" {
@@ -239,7 +240,7 @@ func (s *stage) trace(l leak) {
 		wrong, chance = strconv.Itoa(m.BitsWrong), fmt.Sprintf("%.0e", m.Chance)
 	}
 	fmt.Printf("%-20s %6d %6d %6s %9s %7.2f  %s%s\n", l.name, got.BitsShown, got.BitsRead, wrong, chance, share, &named, got.Reason)
-	if len(got.Matches) == 0 && !l.ofTwo || got.Viewers != *viewers || share > maxTimeShare {
+	if len(got.Matches) == 0 && !l.isTooShort || got.Viewers != *viewers || share > maxTimeShare {
 		s.b.Errorf("%s: %d of %d viewers named in %.2f of its length: %s", l.name, len(got.Matches), got.Viewers, share, got.Detail)
 	}
 }
