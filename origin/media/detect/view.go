@@ -60,10 +60,11 @@ type shapes struct{ video, copy size }
 
 // ratio returns the video's aspect ratio divided by that of the copy, after that is turned back by some quarters.
 func (s shapes) ratio(quarters int) float64 {
+	upright := s.copy
 	if quarters%2 == 1 {
-		s.copy = size{s.copy.h, s.copy.w}
+		upright = size{s.copy.h, s.copy.w}
 	}
-	return float64(s.video.w*s.copy.h) / float64(s.video.h*s.copy.w)
+	return float64(s.video.w*upright.h) / float64(s.video.h*upright.w)
 }
 
 // isDistorted reports whether the video is more stretched or slanted than in ordinary copies.
