@@ -51,6 +51,7 @@ func TestOrdinaryRecordingsOfSlidesNameTheirViewer(t *testing.T) {
 	for _, c := range []struct{ name, filters, note string }{
 		{"captions and a logo", captions(t) + "," + logo, ""},
 		{"a webcam", webcam, ""},
+		{"a webcam over a quarter of the picture", strings.Replace(webcam, "80x60", "156x88", 1), ""},
 		{"on a white page", "pad=440:276:60:30:white", ""},
 		{"captions, at double speed", captions(t) + "," + atSpeed(2), "at 2 times"},
 		{"turned, and a little faster", turns[3] + "," + atSpeed(1.25), "at 1.25 times the normal speed. The picture is turned by 270°"},
