@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
+	"strings"
 	"testing"
 
 	gocmp "github.com/google/go-cmp/cmp"
@@ -60,9 +61,16 @@ func (s *site) everyKind(t *testing.T) (check func(build), finish func()) {
 		if diff := gocmp.Diff(before.content, after.content); diff != "" || before.archive != after.archive {
 			t.Errorf("%s serves other content, or exports archive %s instead of %s:\n%s", b.name, after.archive, before.archive, diff)
 		}
-		for _, lost := range slices.Concat(missing("videos", before.videos, after.videos), missing("", records, s.records(t))) {
+		for _, lost := range missing("videos", before.videos, after.videos) {
 			t.Errorf("%s: %s", b.name, lost)
 		}
+		// A series has its watch_url only when the restarted origin sees the first edge again.
+		wait.Eventually(t, b.name+" lists every record", func(context.Context) error {
+			if lost := missing("", records, s.records(t)); len(lost) > 0 {
+				return errors.New(strings.Join(lost, "\n"))
+			}
+			return nil
+		})
 		stored.check(t, s)
 		if err := s.API(t, s.Origin, key).Call(t.Context(), http.MethodGet, "/v1/videos", nil, nil); err != nil {
 			t.Errorf("%s rejects the API key: %v", b.name, err)
