@@ -52,7 +52,7 @@ var errTokenEnded = fault.New("origin/shop/passes", fault.NotFound, "this link h
 // mayMove reports whether the pass of an order may follow its buyer's mailbox. Needs s.mu.
 func (s Buyers) mayMove(l link, p purpose) bool {
 	c, o := l.collection, l.order
-	if c.payer == nil || o.Withheld || c.statusOf(o).Phase != PhaseHeld || !c.passes[o.Number].onPasskey() {
+	if c.payer == nil || o.Withheld || c.statusOf(o).Phase != PhaseHeld || !c.onOwnPasskey(c.passes[o.Number]) {
 		return false
 	}
 
@@ -130,7 +130,7 @@ func (s Buyers) Recoverable(token string) ([]Purchase, error) {
 }
 
 // Recover uses up a token, and begins to move its buyer's passes to a passkey: all that Recoverable returns, or none.
-// Repeating it with the same passkey returns the same orders.
+// An email account gets only those whose collections allow that. Repeating it with the same recipient returns the same orders.
 func (s Buyers) Recover(token string, to Recipient) ([]Purchase, error) {
 	const op = "origin/shop/passes.Recover"
 	if to.Passkey.Key.Account() != to.Wallet {
@@ -155,7 +155,7 @@ func (s Buyers) Recover(token string, to Recipient) ([]Purchase, error) {
 		return nil, err
 	}
 
-	all = slices.DeleteFunc(all, isThere)
+	all = slices.DeleteFunc(all, func(l link) bool { return isThere(l) || l.collection.checkDelivery(to) != nil })
 	if len(all) == 0 {
 		return nil, fault.At(op, fault.Conflict, "/passkey", "no pass needs to move to this passkey")
 	}
@@ -181,7 +181,7 @@ func (s Buyers) moveAll(all []link, to Recipient) error {
 		}
 		o.noteCredential(p, to.Passkey)
 		o.RecoveredAt = now
-		changes[c] = append(changes[c], &o, moved)
+		changes[c] = append(changes[c], c.withAccount(to, &o, moved)...)
 	}
 	if err := s.commitAll(changes); err != nil {
 		return err

@@ -46,7 +46,8 @@ func (s *registry) passkeyAccounts(yield func(model.Wallet) bool) {
 			}
 
 			for _, key := range keys {
-				if key != (passkey.Key{}) && !yield(key.Account()) {
+				isOwn := key != (passkey.Key{}) && !c.accounts[key.Account()]
+				if isOwn && !yield(key.Account()) {
 					return
 				}
 			}
@@ -100,9 +101,9 @@ func (c *collection) isKeptOnPasskey(p *pass) bool {
 
 	switch c.statusOf(p.order).Phase {
 	case PhaseMinting, PhaseHeld, PhaseReplacing:
-		return p.onPasskey()
+		return c.onOwnPasskey(p)
 	case PhaseMoving:
-		return slices.ContainsFunc(p.Changes, func(ch change) bool { return ch.Passkey.Account() == p.moving() })
+		return !c.accounts[p.moving()] && slices.ContainsFunc(p.Changes, func(ch change) bool { return ch.Passkey.Account() == p.moving() })
 	default:
 		return false
 	}

@@ -185,15 +185,17 @@ func (s Checkouts) addPaid(c *collection, o order, paid Paid) error {
 		return err
 	}
 
-	s.domains.Note(paid.To.Wallet, paid.PasskeyDomain)
-	s.noteIfStranded(paid.To.Wallet)
+	if !paid.To.IsAccount { // which belongs to no domain
+		s.domains.Note(paid.To.Wallet, paid.PasskeyDomain)
+		s.noteIfStranded(paid.To.Wallet)
+	}
 
 	c.setTerms(&o, n, false)
 	o.Generation = 1
 	o.noteCredential(nil, paid.To.Passkey)
 	p := &pass{Gift: Gift{Wallet: paid.To.Wallet, Number: o.Number, State: Waiting}, Lasts: o.Lasts, Until: n.PaidUntil, AskedAt: time.Now().UTC()}
 	p.Passkey = paid.To.Passkey.Key
-	if err := s.commit(c, &paidTerms{o.Number, paid.NoResale}, &o, p); err != nil {
+	if err := s.commit(c, c.withAccount(paid.To, &paidTerms{o.Number, paid.NoResale}, &o, p)...); err != nil {
 		return err
 	}
 	s.name(paid.To.Wallet, &o)

@@ -102,16 +102,26 @@ func (s Claims) Claim(secret string, to Recipient, valid func(account.Maker) boo
 		err = fault.New(op, fault.Conflict, "this link has been used")
 	case p != nil && p.State == Failed && p.free && !p.Counted:
 		err = errSaleOver
+	case p == nil && c.checkDelivery(to) != nil:
+		err = c.checkDelivery(to)
 	case p == nil || p.State == Failed:
-		next := *cmp.Or(p, &pass{Lasts: o.lasts(), history: history{Passkey: to.Passkey.Key}})
-		next.Gift = Gift{Wallet: to.Wallet, Number: o.Number, State: Waiting}
-		next.AskedAt = time.Now().UTC()
-		s.name(to.Wallet, o)
-		used := *o
-		used.noteCredential(p, to.Passkey)
-		err = s.commit(c, &used, &next)
+		err = s.commit(c, s.firstClaim(c, o, to)...)
 	}
 	return fault.Wrap(op, err)
+}
+
+// firstClaim returns the records that have the pass of an order minted, also after a failure. Needs s.mu.
+func (s Claims) firstClaim(c *collection, o *order, to Recipient) []record {
+	p := c.passes[o.Number]
+	next := *cmp.Or(p, &pass{Lasts: o.lasts(), history: history{Passkey: to.Passkey.Key}})
+	next.Gift = Gift{Wallet: to.Wallet, Number: o.Number, State: Waiting}
+	next.AskedAt = time.Now().UTC()
+
+	s.name(to.Wallet, o)
+	used := *o
+	used.noteCredential(p, to.Passkey)
+	used.noteAccount(to)
+	return c.withAccount(to, &used, &next)
 }
 
 // minRound is about the least time from one round of batches to the next, at 25 provider calls a second.

@@ -95,4 +95,11 @@ func (s Claims) earlierPasskey(l link) Credential {
 	return Credential{}
 }
 
-func (l link) credential() Credential { return l.order.credential(l.collection.passes[l.order.Number]) }
+// credential is zero for an email account.
+func (l link) credential() Credential {
+	p := l.collection.passes[l.order.Number]
+	if p == nil || !l.collection.onOwnPasskey(p) {
+		return Credential{}
+	}
+	return l.order.credential(p)
+}

@@ -20,10 +20,13 @@ const (
 	maxMoves = 3
 )
 
-// Recipient is a wallet, or a passkey with its account.
+// Recipient is a wallet, a passkey with its account, or an email account.
 type Recipient struct {
 	Wallet  model.Wallet
 	Passkey Credential // zero for a wallet
+	// IsAccount is set for an email account, whose Passkey the origin holds. Email is its address, if that is at hand.
+	IsAccount bool
+	Email     string
 }
 
 // Move is a viewer's request to move a pass from their passkey to a wallet or another passkey.
@@ -85,7 +88,7 @@ func (s Claims) Move(secret string, m Move) error {
 	if p != nil && cmp.Or(p.moving(), p.owner()) == m.To.Wallet {
 		return nil
 	}
-	if c.statusOf(o).Phase != PhaseHeld || !p.onPasskey() {
+	if c.statusOf(o).Phase != PhaseHeld || !c.onOwnPasskey(p) {
 		return fault.New(op, fault.Conflict, "the pass is not on a passkey")
 	}
 	_, at, _ := strings.Cut(m.Nonce, "@")
@@ -98,18 +101,22 @@ func (s Claims) Move(secret string, m Move) error {
 	case !signed.MadeAt(m.Page):
 		return fault.At(op, fault.Forbidden, "/signature", "a move must be signed at %s", m.Page)
 	case m.To.Passkey == (Credential{}) && time.Since(o.RecoveredAt) < RecoveryHold:
-		return fault.At(op, fault.Conflict, "/recovery", "the pass was recovered by email, and cannot move to a wallet before %s",
-			o.RecoveredAt.Add(RecoveryHold).Format(time.RFC3339))
+		return errRecovered(o)
 	case m.To.Passkey != (Credential{}) && p.recentMoves() >= maxMoves:
 		return fault.New(op, fault.TooMany, "the pass was moved %d times in a day: try again tomorrow", maxMoves)
 	}
 	return fault.Wrap(op, s.startMove(c, *o, m.To))
 }
 
+func errRecovered(o *order) error {
+	return fault.At("origin/shop/passes", fault.Conflict, "/recovery", "the pass was recovered by email, and cannot move to a wallet before %s",
+		o.RecoveredAt.Add(RecoveryHold).Format(time.RFC3339))
+}
+
 // startMove commits a move, which uses up a replacement link. Needs s.mu.
 func (s Claims) startMove(c *collection, o order, to Recipient) (err error) {
 	p := c.passes[o.Number]
-	if err := c.checkResale(o.Number, to); err != nil {
+	if err := cmp.Or(c.checkResale(o.Number, to), c.checkDelivery(to)); err != nil {
 		return err
 	}
 	if to.Wallet != p.owner() {
@@ -123,6 +130,7 @@ func (s Claims) startMove(c *collection, o order, to Recipient) (err error) {
 	}
 	s.name(to.Wallet, &o)
 	o.noteCredential(p, to.Passkey)
+	o.noteAccount(to)
 	o.Replacing = false
-	return s.commit(c, &o, p)
+	return s.commit(c, c.withAccount(to, &o, p)...)
 }

@@ -70,6 +70,7 @@ type Order struct {
 	HadLink   bool          `json:"-"` // otherwise only a cancellation has named it
 	Replaced  bool          `json:"-"` // its first link is not the present one
 	Passkey   Credential    `json:"-"` // zero unless the pass is on one
+	InAccount bool          `json:"-"` // Wallet is an email account, and so the origin holds that passkey
 	MoveNonce string        `json:"-"`
 	Secret    string        `json:"-"` // of its link
 	Maker     account.Maker `json:"-"`
@@ -79,6 +80,11 @@ type Order struct {
 	EarlierPasskey Credential `json:"-"`
 }
 
+// Recipient returns who has the pass of an order whose phase is PhaseHeld.
+func (o Order) Recipient() Recipient {
+	return Recipient{Wallet: o.Wallet, Passkey: o.Passkey, IsAccount: o.InAccount}
+}
+
 // view describes an order. Needs s.mu.
 func (c *collection) view(o *order) Order {
 	status := c.statusOf(o)
@@ -86,6 +92,7 @@ func (c *collection) view(o *order) Order {
 		ID: o.ID, Name: o.Name, Email: o.email(), CreatedAt: o.CreatedAt, Maker: o.Maker,
 		Contract: c.Contract, Token: strconv.FormatInt(o.Number, 10), Lasts: o.Lasts, NoResale: c.paid[o.Number].NoResale,
 		Secret: c.secret(o), Withheld: o.Withheld, HadLink: o.Generation > 0, Replaced: o.Generation > 1}
+	out.InAccount = c.accounts[out.Wallet]
 
 	if p := c.passes[o.Number]; p == nil {
 		out.PaidUntil = o.PaidUntil

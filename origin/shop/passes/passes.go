@@ -65,6 +65,7 @@ type Service struct {
 	Claims      Claims
 	Holders     Holders
 	Buyers      Buyers
+	Accounts    Accounts
 	Sales       Sales
 	Payments    Payments
 	worker
@@ -109,5 +110,6 @@ func New(cfg Config) (*Service, error) {
 
 	cfg.Ledger.OnUndone(worker{s}.reopen)
 	cfg.Ledger.OnMined(s.adoptions.NoteMined)
-	return &Service{Collections{s}, Orders{s}, Checkouts{s}, Claims{s}, Holders{s}, Buyers{s}, Sales{s}, Payments{s}, worker{s}}, nil
+	return &Service{Collections{s}, Orders{s}, Checkouts{s}, Claims{s}, Holders{s}, Buyers{s}, Accounts{s},
+		Sales{s}, Payments{s}, worker{s}}, nil
 }

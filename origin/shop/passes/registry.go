@@ -31,6 +31,7 @@ type registry struct {
 	standingReads *semaphore.Weighted
 	made          sync.Map // has each collection as a model.TokenRef, for readers that must not wait for a write
 	pages         sync.Map // the same by page id, for those with a profile
+	withAccounts  sync.Map // has the address of each collection for which Accounts.AreUsedBy is true
 	domains       *passkeydomain.Registry
 	hasStranded   atomic.Bool
 	adoptions     *adoption.Service
@@ -56,9 +57,10 @@ type collection struct {
 	passes   map[int64]*pass
 	numbered int64 // the passes from 1 to this are in Config.Store
 	orders   map[model.Hash]*order
-	reserved map[int64]*order    // by their token ids
-	paid     map[int64]paidTerms // of the orders that were paid by card
-	holds    map[string]bool     // the ids of orders that somebody is paying for
+	reserved map[int64]*order      // by their token ids
+	paid     map[int64]paidTerms   // of the orders that were paid by card
+	holds    map[string]bool       // the ids of orders that somebody is paying for
+	accounts map[model.Wallet]bool // the email accounts that have had its passes
 	sales    map[model.Address]*sale
 	busy     map[int64]bool // passes that a worker has
 	reorgs   int            // how often one of its steps was reopened
@@ -75,7 +77,7 @@ type collection struct {
 func (cfg Config) newCollection(c Collection) *collection {
 	return &collection{Collection: c, key: cfg.Key, payer: cfg.Payers[c.Chain], passes: map[int64]*pass{}, orders: map[model.Hash]*order{},
 		reserved: map[int64]*order{}, sales: map[model.Address]*sale{}, busy: map[int64]bool{}, pastTurn: semaphore.NewWeighted(1),
-		paid: map[int64]paidTerms{}, holds: map[string]bool{}, tally: newTally()}
+		paid: map[int64]paidTerms{}, holds: map[string]bool{}, accounts: map[model.Wallet]bool{}, tally: newTally()}
 }
 
 // index makes a collection known to the readers that take no lock.

@@ -24,6 +24,9 @@ const (
 	saleRow     = 's'
 	// tokenSaleRow is a kind that release 0.4 skips. It would take such a sale for one with a price in wei.
 	tokenSaleRow = 't'
+	// Release 0.5 skips these two, and takes an email account for a passkey that is lost.
+	emailAccountRow = 'a'
+	emailLoginRow   = 'e'
 )
 
 // record is a row of Config.Records.
@@ -124,6 +127,12 @@ func (s *registry) keep(c *collection, r record) {
 		c.profile = r
 	case *recovery:
 		c.RecoveryByMail = r.ByMail
+	case *emailLogin:
+		c.EmailLogin = r.IsOn
+		s.indexAccounts(c)
+	case *emailAccount:
+		c.accounts[r.Wallet] = true
+		s.indexAccounts(c)
 	case *paidTerms:
 		c.paid[r.Number] = *r
 	case *order:
@@ -205,6 +214,10 @@ func (s *registry) loadRecord(key, value []byte) (bool, error) {
 		r = &pass{}
 	case recoveryRow:
 		r = &recovery{}
+	case emailLoginRow:
+		r = &emailLogin{}
+	case emailAccountRow:
+		r = &emailAccount{}
 	case saleRow, tokenSaleRow:
 		r = &sale{}
 	default:

@@ -44,6 +44,7 @@ type Collection struct {
 
 	HasSales       bool `json:"-"`
 	RecoveryByMail bool `json:"-"` // it has a record of its own
+	EmailLogin     bool `json:"-"` // likewise: new passes can go to email accounts
 	// Profile is nil for a collection of a release up to 0.4. It has a record of its own.
 	Profile *ProfileStatus `json:"-"`
 

@@ -30,12 +30,13 @@ var buckets = map[string]bool{
 	"key":    ofOrigin,
 	"passes": ofOrigin, "pass_names": ofOrigin, "pass_pictures": ofOrigin, "pass_records": ofOrigin, "sponsor": ofOrigin,
 	"mail_outbox": ofOrigin, "cards": ofOrigin, "money_grants": ofOrigin, "passkey_domains": ofOrigin,
+	"customer_codes": ofOrigin, "customer_devices": ofOrigin,
 	"rollout": ofOrigin,
 	"shows":   ofOrigin, "show_segments": ofOrigin, "stream_keys": ofOrigin,
 	"statistics": ofOrigin, "statistics_key": ofOrigin, "statistics_rollup": ofOrigin,
 	"viewer_link_ids": ofOrigin, "viewer_link_wallets": ofOrigin, "viewer_links": ofOrigin, "viewer_links_ended": ofOrigin,
-	"viewings": ofOrigin,
-	"webhook":  ofOrigin, "webhook_delivery": ofOrigin, "webhook_position": ofOrigin,
+	"viewings": ofOrigin, "positions": ofOrigin,
+	"webhook": ofOrigin, "webhook_delivery": ofOrigin, "webhook_position": ofOrigin,
 
 	"operator": ofNode, "publisher": ofNode,
 	"closing_untold": ofNode, "cursor": ofNode, "event_outbox": ofNode, "receipt": ofNode, "voucher_copy": ofNode, // of edges
