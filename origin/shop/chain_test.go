@@ -195,3 +195,5 @@ func (*chain) PassCode(string, string, model.PassProfile) []byte                
 func (*chain) AddressOf(model.Hash, []byte) model.Address                              { return course }
 func (*chain) DeployImplementation(context.Context, model.PaymentLog) error            { return nil }
 func (*chain) DeployClone(context.Context, model.Hash, []byte, model.PaymentLog) error { return nil }
+func (*chain) FactoryCode() []byte                                                     { return nil }
+func (*chain) Deploy(context.Context, model.Hash, []byte, model.PaymentLog) error      { return nil }

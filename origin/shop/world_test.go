@@ -139,6 +139,17 @@ func (w *world) start() {
 	}
 }
 
+// backUp returns the function that restores the shop as it is now.
+func (w *world) backUp() (restore func()) {
+	passRows, recordRows, cardRows, ledgerRows := w.passRows.clone(), w.recordRows.clone(), w.cardRows.clone(), w.ledgerRows.clone()
+	return func() {
+		w.stop()
+		w.passRows, w.recordRows, w.cardRows = passRows, recordRows, cardRows
+		w.openLedger(ledgerRows)
+		w.start()
+	}
+}
+
 func (w *world) whyPaused(model.ChainID) string {
 	if w.isPaused.Load() {
 		return "nobody could watch"

@@ -47,7 +47,7 @@ func (s *Server) calls() map[string]call {
 		"POST /v1/checkout/sessions/{id}/expire": s.expireSession,
 		"GET /v1/payment_intents":                empty,
 		"GET /v1/payment_intents/{id}":           s.getPayment,
-		"GET /v1/charges":                        empty,
+		"GET /v1/charges":                        s.listCharges,
 		"POST /v1/refunds":                       s.createRefund,
 		"GET /v1/disputes":                       s.listDisputes,
 
@@ -176,7 +176,8 @@ func (s *Server) createSession(_ string, form url.Values) (object, error) {
 	one := &session{ID: newID("cs_test"), Status: "open", Product: form.Get(price + "[product_data][name]"),
 		Currency: form.Get(price + "[currency]"), Every: form.Get(price + "[recurring][interval]"), Amount: amount, Total: amount,
 		Reference: form.Get("client_reference_id"), SuccessURL: form.Get("success_url"), CancelURL: form.Get("cancel_url"),
-		Created: s.now(), ExpiresAt: time.Unix(expires, 0), Metadata: map[string]string{}, Labels: map[string]string{}}
+		FixedEmail: form.Get("customer_email"),
+		Created:    s.now(), ExpiresAt: time.Unix(expires, 0), Metadata: map[string]string{}, Labels: map[string]string{}}
 	for field := range form {
 		switch parts := metadataField.FindStringSubmatch(field); {
 		case parts == nil:
@@ -236,6 +237,15 @@ func (s *Server) getPayment(id string, form url.Values) (object, error) {
 		return out, nil
 	}
 	return nil, missing("payment_intent")
+}
+
+func (s *Server) listCharges(_ string, form url.Values) (object, error) {
+	return page(s.Payments, form, func(p *Payment) object {
+		if !matches(form, "customer", s.sessionAt(p.Session).customer()) {
+			return nil
+		}
+		return s.chargeObject(p, expansions(form["expand[]"]).below("data"))
+	})
 }
 
 func (s *Server) createRefund(_ string, form url.Values) (object, error) {

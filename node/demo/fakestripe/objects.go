@@ -48,6 +48,7 @@ func (s *Server) sessionObject(one *session, expand expansions) object {
 	out := object{"id": one.ID, "object": "checkout.session", "created": one.Created.Unix(), "livemode": s.cfg.Live,
 		"status": one.Status, "payment_status": "unpaid", "amount_total": one.Total, "currency": one.Currency,
 		"client_reference_id": orNull(one.Reference), "metadata": one.Metadata, "url": nil, "customer_details": nil,
+		"customer": orNull(one.customer()), "customer_email": orNull(one.FixedEmail),
 		"payment_intent": orNull(one.Payment), "subscription": orNull(one.Subscription)}
 	switch one.Status {
 	case "open":
@@ -72,7 +73,7 @@ func (s *Server) intentObject(id string, expand expansions) object {
 	if p := s.paymentWith(id); p != nil {
 		out := object{"id": id, "object": "payment_intent", "created": p.Created.Unix(), "status": "succeeded", "latest_charge": "ch" + id[2:]}
 		if expand.has("latest_charge") {
-			out["latest_charge"] = chargeObject(p, expand.below("latest_charge"))
+			out["latest_charge"] = s.chargeObject(p, expand.below("latest_charge"))
 		}
 		return out
 	}
@@ -83,9 +84,10 @@ func (s *Server) intentObject(id string, expand expansions) object {
 	return nil
 }
 
-func chargeObject(p *Payment, expand expansions) object {
+func (s *Server) chargeObject(p *Payment, expand expansions) object {
 	out := object{"id": "ch" + p.ID[2:], "object": "charge", "created": p.Created.Unix(), "payment_intent": p.ID, "amount": p.Amount,
-		"amount_refunded": p.Refunded, "refunded": p.Refunded == p.Amount, "disputed": p.Dispute != ""}
+		"amount_refunded": p.Refunded, "refunded": p.Refunded == p.Amount, "disputed": p.Dispute != "",
+		"receipt_url": s.cfg.URL + "/receipt/" + p.ID}
 	if expand.has("refunds") {
 		out["refunds"], _ = page(p.Refunds, nil, func(r Refund) object { return refundObject(p, r) }) // cannot fail
 	}

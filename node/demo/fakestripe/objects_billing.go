@@ -45,6 +45,9 @@ func (s *Server) invoiceObject(in *Invoice, expand expansions) object {
 	if in.Status == "paid" {
 		out["amount_paid"] = in.Due
 	}
+	if p := s.paymentWith(in.intentID()); p != nil {
+		out["status_transitions"] = object{"paid_at": p.Created.Unix()}
+	}
 	if !expand.has("payments") {
 		return out
 	}

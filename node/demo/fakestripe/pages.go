@@ -44,6 +44,7 @@ func (s *Server) Handler() http.Handler {
 	}))
 	mux.Handle("GET /{$}", show("dashboard", func(_ *http.Request, one *session) bool { return one.Status == "complete" }))
 	mux.HandleFunc("GET /invoice/{id}", func(w http.ResponseWriter, r *http.Request) { render(w, "invoice", s.invoiceView(r.PathValue("id"))) })
+	mux.HandleFunc("GET /receipt/{id}", func(w http.ResponseWriter, r *http.Request) { render(w, "receipt", s.receiptView(r.PathValue("id"))) })
 	mux.HandleFunc("POST /press", func(w http.ResponseWriter, r *http.Request) {
 		next, err := s.press(r)
 		if err != nil {
@@ -195,4 +196,18 @@ func (s *Server) invoiceView(id string) object {
 	}
 	return object{"ID": id, "Product": in.of.session.Product, "Price": formatPrice(in.Due, in.of.session.Currency),
 		"Status": in.Status, "IsPayable": in.isPayable(), "NeedsConfirmation": in.Intent == "requires_action"}
+}
+
+// receiptView returns nil for an unknown payment.
+func (s *Server) receiptView(id string) object {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+
+	p := s.paymentWith(id)
+	if p == nil {
+		return nil
+	}
+	of := s.sessionAt(p.Session)
+	return object{"Product": of.Product, "Price": formatPrice(p.Amount, of.Currency), "Email": of.Buyer.Email,
+		"Day": p.Created.Format(dayFormat)}
 }

@@ -1,6 +1,7 @@
 package fakestripe
 
 import (
+	"cmp"
 	"errors"
 	"maps"
 	"path"
@@ -13,8 +14,17 @@ type session struct {
 	Amount, Total                        int64
 	Created, ExpiresAt                   time.Time
 	Metadata, Labels                     map[string]string
+	FixedEmail                           string // the buyer cannot enter another
 	Buyer                                Buyer
 	Payment, Subscription                string
+}
+
+// customer returns the id of the customer that a subscription makes; empty for a single payment.
+func (s *session) customer() string {
+	if s.Subscription == "" {
+		return ""
+	}
+	return "cus" + s.Subscription[3:]
 }
 
 // Payment is a charge that has succeeded.
@@ -60,6 +70,7 @@ func (s *Server) Pay(ref string, b Buyer) error {
 		if one.Status != "open" {
 			return errors.New("this page has expired, or is paid already")
 		}
+		b.Email = cmp.Or(one.FixedEmail, b.Email)
 		one.Status, one.Buyer = "complete", b
 		if b.FullDiscount {
 			one.Total = 0

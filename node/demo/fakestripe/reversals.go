@@ -45,7 +45,7 @@ func (s *Server) refund(p *Payment, amount int64) error {
 
 	p.Refunded += amount
 	p.Refunds = append(p.Refunds, Refund{ID: newID("re"), Status: "succeeded", Amount: amount, Created: s.now()})
-	s.emit("charge.refunded", chargeObject(p, nil))
+	s.emit("charge.refunded", s.chargeObject(p, nil))
 	return nil
 }
 

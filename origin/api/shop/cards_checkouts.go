@@ -10,6 +10,7 @@ import (
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/cards"
+	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
 func (s *Handlers) sellsByCard() error {
@@ -30,6 +31,7 @@ type checkoutRequest struct {
 // startCheckout answers POST /v1/checkouts {sale, video, earlier, replaces} with a recipient as for a claim.
 func (s *Handlers) startCheckout(w http.ResponseWriter, r *http.Request, in checkoutRequest) (err error) {
 	n := cards.NewCheckout{Sale: in.Sale, Earlier: in.Earlier, Replaces: in.Replaces, Client: fairshare.Client(r.RemoteAddr).String()}
+	n.IsBacked = func(link passes.Order) bool { return s.backsLink(link.Maker) }
 	if len(in.Video) <= rest.MaxID { // it only decides which video is listed first
 		n.Video = model.VideoID(in.Video)
 	}

@@ -28,7 +28,8 @@ type shopBody struct {
 	Test          bool        `json:"test,omitempty"`
 	PortalURL     string      `json:"portal_url,omitempty"`
 	PasskeyDomain string      `json:"passkey_domain,omitempty"`
-	SiteMoved     bool        `json:"site_moved,omitempty"` // some customers' passkeys are stranded
+	EmailLogin    bool        `json:"email_login,omitempty"` // it can be bought for an email account
+	SiteMoved     bool        `json:"site_moved,omitempty"`  // some customers' passkeys are stranded
 
 	Videos catalog.Stock     `json:"videos,omitempty"`
 	Plans  []model.OfferPlan `json:"plans,omitempty"`
@@ -89,6 +90,7 @@ func (s *Handlers) readCardSale(w http.ResponseWriter, r *http.Request, in saleR
 	}
 	out.Picture, _ = s.Labels.Picture(pass.Contract) // the page works without one
 	out.PasskeyDomain = s.passkeyDomain()
+	out.EmailLogin = shop.Collection.EmailLogin && s.Mail.IsOn()
 	out.SiteMoved = s.Passes.Buyers.HasStranded()
 	return rest.Send(w, http.StatusOK, out)
 }

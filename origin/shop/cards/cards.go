@@ -55,9 +55,10 @@ type Config struct {
 
 // Service sells passes by card. Safe for concurrent use.
 type Service struct {
-	cfg       Config
-	startedAt time.Time
-	attempts  quota.Counter // the unpaid checkouts, by network address
+	cfg          Config
+	startedAt    time.Time
+	attempts     quota.Counter // the unpaid checkouts, by network address
+	historyReads quota.Counter // the orders that Payments has read, by wallet
 
 	settler      *due.Scheduler[string] // of the triggers
 	failures     atomic.Int64           // of triggers and stops, since the last success
@@ -86,8 +87,9 @@ type Service struct {
 	stops      map[string]bool     // those whose renewals are to be stopped
 	triggers   map[string]*trigger
 	seen       map[string]time.Time     // the events that have become triggers, and when Stripe made them
-	busy       map[string]chan struct{} // the passes that are locked; each is closed at the unlock
+	busy       map[string]chan struct{} // the passes and accounts that are locked; each is closed at the unlock
 	holds      map[string]hold          // the open checkouts that this process has started, by order
+	histories  map[string]history       // by order
 	retries    int                      // how often all pauses were ended, as by a new key
 	polledAt   time.Time
 	problems   map[string]string // by the work that has failed; see status.go
@@ -122,11 +124,11 @@ func Open(cfg Config) (*Service, error) {
 	}
 
 	s := &Service{cfg: cfg, startedAt: time.Now(), caughtUp: make(chan struct{}),
-		pollNow: due.NewSignal(), attempts: quota.Counter{Window: checkoutTime},
+		pollNow: due.NewSignal(), attempts: quota.Counter{Window: checkoutTime}, historyReads: quota.Counter{Window: quota.Day},
 		sales: map[string]Sale{}, orders: map[string]order{}, byRef: map[string]string{}, byPass: index{}, byReplaced: index{},
 		byToken: map[tokenRef]string{}, flagged: map[string]bool{}, problems: map[string]string{},
 		pending: map[string]*waiting{}, triggers: map[string]*trigger{}, seen: map[string]time.Time{},
-		busy: map[string]chan struct{}{}, holds: map[string]hold{}, stops: map[string]bool{}}
+		busy: map[string]chan struct{}{}, holds: map[string]hold{}, stops: map[string]bool{}, histories: map[string]history{}}
 	s.noteCaughtUp = sync.OnceFunc(func() { close(s.caughtUp) })
 	s.settler = due.New(due.Config[string]{Tasks: s.triggerTasks, Width: atOnce, Retry: due.Backoff{Min: minPause, Max: maxPause}})
 	s.reconciler = due.New(due.Config[string]{Tasks: s.orderTasks, Width: atOnce, Retry: due.Backoff{Min: minPause, Max: time.Minute}})

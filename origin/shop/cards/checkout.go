@@ -63,12 +63,14 @@ func (s *Service) forSale(contract model.Address) (passes.Collection, error) {
 // NewCheckout is a buyer's request.
 type NewCheckout struct {
 	Sale    string
-	To      passes.Recipient
-	Video   model.VideoID // that the buyer came from; may be empty
-	Earlier string        // the secret of this browser's last checkout, if it does not know how that ended
-	Client  string        // the network address, for its limits
+	To      passes.Recipient // with an Email only if the buyer has proved it
+	Video   model.VideoID    // that the buyer came from; may be empty
+	Earlier string           // the secret of this browser's last checkout, if it does not know how that ended
+	Client  string           // the network address, for its limits
 	// Replaces is the secret of a member's link. It counts only if To has that pass, or is zero and so stands for its holder.
 	Replaces string
+	// IsBacked reports whether the maker of an unused link still backs it. Nil stands for all.
+	IsBacked func(passes.Order) bool
 }
 
 // Checkout is where a buyer pays.
@@ -78,8 +80,9 @@ type Checkout struct {
 }
 
 // Checkout holds a pass, and makes Stripe's page on which it is paid. The fields of its errors of the kind Conflict say
-// why it is not for sale: /sale, /supply, /resale, /pass (the buyer has it), /membership (the buyer is a member) or
-// /replaces (it is too early for a shorter plan).
+// why it is not for sale: /sale, /supply, /resale, /pass (the buyer has it), /membership (the buyer is a member),
+// /replaces (it is too early for a shorter plan), /deliver (not to email accounts) or /address (the account's address
+// has the pass elsewhere).
 func (s *Service) Checkout(ctx context.Context, n NewCheckout) (Checkout, error) {
 	const op = "origin/shop/cards.Checkout"
 	sale, err := s.saleWith(n.Sale)
@@ -94,6 +97,14 @@ func (s *Service) Checkout(ctx context.Context, n NewCheckout) (Checkout, error)
 	if isPaid, err := s.closeEarlier(ctx, n.Earlier, sale); err != nil || isPaid {
 		return Checkout{Secret: n.Earlier}, s.forBuyer(ctx, sale, err)
 	}
+	if isSignedIn(n.To) {
+		unlock, err := s.closeOtherDevices(ctx, sale.Contract, n.To.Wallet)
+		if err != nil {
+			return Checkout{}, s.forBuyer(ctx, sale, err)
+		}
+		defer unlock()
+	}
+
 	c, err := s.cfg.Passes.Collections.Get(sale.Contract)
 	if err != nil || s.checkMode(a.Live, c.Chain) != nil || s.checkUsable(c.Chain) != nil {
 		return Checkout{}, errPaused // Figures says why
@@ -109,7 +120,7 @@ func (s *Service) Checkout(ctx context.Context, n NewCheckout) (Checkout, error)
 		return Checkout{}, err
 	}
 	defer s.dropUnlessOpen(t.Order)
-	if err := s.admit(ctx, &t, n.Replaces); err != nil {
+	if err := s.admit(ctx, &t, n, c); err != nil {
 		return Checkout{}, fault.Wrap(op, err)
 	}
 
@@ -156,6 +167,7 @@ func (s *Service) forBuyer(ctx context.Context, sale Sale, err error) error {
 func (s *Service) sessionFor(sale Sale, name string, t signedOrder, video model.VideoID) stripe.NewSession {
 	n := s.newSession(sale, name)
 	n.Reference, n.Metadata, n.Labels = t.Order, s.metadataOf(t), map[string]string{orderLabel: t.Order}
+	n.Email = t.To.Email
 	if video != "" {
 		n.CancelURL += "&video=" + url.QueryEscape(string(video))
 	}
@@ -167,13 +179,8 @@ func (s *Service) sessionFor(sale Sale, name string, t signedOrder, video model.
 func (s *Service) closeEarlier(ctx context.Context, secret string, sale Sale) (isPaid bool, err error) {
 	id, valid := s.orderOfSecret(secret)
 	if _, known := s.orderWith(id); valid && !known {
-		// A restored or promoted database may lack a paid order, which the first poll brings back.
-		select {
-		case <-s.caughtUp:
-		case <-ctx.Done():
-			return false, ctx.Err()
-		case <-time.After(catchUpWait):
-			return false, errCatchingUp
+		if err := s.awaitCatchUp(ctx); err != nil {
+			return false, err
 		}
 	}
 
@@ -181,18 +188,35 @@ func (s *Service) closeEarlier(ctx context.Context, secret string, sale Sale) (i
 	if !valid || !found || o.Contract != sale.Contract {
 		return false, nil
 	}
-	// Anybody can repeat or cancel this request, and Stripe limits the account's calls.
-	_, err, _ = s.closing.Do(id, func() (any, error) {
+	if err := s.closeIfOpen(ctx, id); err != nil {
+		return false, err
+	}
+	o, found = s.orderWith(id)
+	return found && !o.isReversed(), nil
+}
+
+// awaitCatchUp waits for the first poll, which brings back the paid orders that a restored or promoted database lacks.
+func (s *Service) awaitCatchUp(ctx context.Context) error {
+	select {
+	case <-s.caughtUp:
+		return nil
+	case <-ctx.Done():
+		return ctx.Err()
+	case <-time.After(catchUpWait):
+		return errCatchingUp
+	}
+}
+
+// closeIfOpen is closeCheckout for a buyer's request. Anybody can repeat or cancel that, and Stripe limits the
+// account's calls.
+func (s *Service) closeIfOpen(ctx context.Context, id string) error {
+	_, err, _ := s.closing.Do(id, func() (any, error) {
 		if o, found := s.orderWith(id); found && o.State == Unpaid {
 			return nil, s.closeCheckout(context.WithoutCancel(ctx), o)
 		}
 		return nil, nil
 	})
-	if err != nil {
-		return false, err
-	}
-	o, found = s.orderWith(id)
-	return found && !o.isReversed(), nil
+	return err
 }
 
 // closeCheckout leaves an order paid or abandoned.

@@ -11,18 +11,23 @@ import (
 
 // admit decides which pass an order pays for, and which membership it replaces. It fails if the buyer would pay for what
 // they have.
-func (s *Service) admit(ctx context.Context, t *signedOrder, link string) error {
+func (s *Service) admit(ctx context.Context, t *signedOrder, n NewCheckout, c passes.Collection) error {
 	purchase := entitlement.Purchase{Lasts: lengthOf(t.Every, t.Lasts), IsMembership: t.Every != "", NoResale: t.NoResale}
-	if pass, found := s.cfg.Passes.Holders.OfLink(t.Contract, link); found {
-		t.To = cmp.Or(t.To, passes.Recipient{Wallet: pass.Wallet, Passkey: pass.Passkey})
+	if pass, found := s.cfg.Passes.Holders.OfLink(t.Contract, n.Replaces); found {
+		t.To = cmp.Or(t.To, pass.Recipient())
 		if t.To.Wallet == pass.Wallet { // otherwise a member is buying for somebody else
 			purchase.Proven = s.passOrderOf(pass.Order)
+			t.To.IsAccount = t.To.IsAccount || pass.InAccount
 		}
 	}
-	if err := t.checkRecipient(link != ""); err != nil {
+	if purchase.Proven == "" && isSignedIn(t.To) {
+		purchase.Proven = s.ownMembership(t.Contract, t.To)
+	}
+
+	if err := t.checkRecipient(n.Replaces != ""); err != nil {
 		return err
 	}
-	if t.To.Passkey != (passes.Credential{}) {
+	if t.To.Passkey != (passes.Credential{}) && !t.To.IsAccount {
 		t.PasskeyDomain = s.cfg.Passes.Buyers.PasskeyDomain()
 	}
 
@@ -36,7 +41,16 @@ func (s *Service) admit(ctx context.Context, t *signedOrder, link string) error 
 	admission := entitlement.Admit(h.facts(), purchase, s.now())
 	t.PassOrder = cmp.Or(admission.PassOrder, t.Order)
 	t.Replaces = admission.Replaces
-	return errorOf(admission.Refusal)
+
+	switch {
+	case admission.Refusal != entitlement.Admitted:
+		return errorOf(admission.Refusal)
+	case t.To.IsAccount && !c.EmailLogin && t.Replaces == "": // members stay where they are
+		return fault.At("origin/shop/cards", fault.Conflict, "/deliver", "this pass is not delivered to email accounts")
+	case isSignedIn(t.To):
+		return s.checkAddress(ctx, t.Contract, n, purchase)
+	}
+	return nil
 }
 
 func (t signedOrder) checkRecipient(hasLink bool) error {
@@ -56,11 +70,11 @@ func errorOf(r entitlement.Refusal) error {
 	const op = "origin/shop/cards"
 	switch r {
 	case entitlement.HasIt:
-		return fault.At(op, fault.Conflict, "/pass", "this passkey or wallet has the pass already")
+		return fault.At(op, fault.Conflict, "/pass", "this account, passkey or wallet has the pass already")
 	case entitlement.TooEarly:
 		return fault.At(op, fault.Conflict, "/replaces", "a plan that is not longer can begin in the last week of the present one")
 	case entitlement.IsMember:
-		return fault.At(op, fault.Conflict, "/membership", "this passkey or wallet is a member already")
+		return fault.At(op, fault.Conflict, "/membership", "this account, passkey or wallet is a member already")
 	}
 	return nil
 }

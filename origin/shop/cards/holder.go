@@ -47,8 +47,7 @@ func (h *holder) add(passOrder string, pass passes.Holding) {
 	if h.held[passOrder] != nil {
 		return
 	}
-	h.held[passOrder] = &pass
-	h.paid[passOrder] = h.paidOrdersOf(passOrder)
+	h.addAlone(passOrder, pass)
 
 	h.addWallet(pass.Wallet)
 	for _, o := range h.paid[passOrder] {
@@ -59,6 +58,12 @@ func (h *holder) add(passOrder string, pass passes.Holding) {
 			h.addPass(next.PassOrder)
 		}
 	}
+}
+
+// addAlone is add without the other passes of the same holder.
+func (h *holder) addAlone(passOrder string, pass passes.Holding) {
+	h.held[passOrder] = &pass
+	h.paid[passOrder] = h.paidOrdersOf(passOrder)
 }
 
 // keepOnly forgets the passes that are in other wallets.
@@ -73,7 +78,7 @@ func (h *holder) readChain(ctx context.Context) error {
 
 func (h *holder) facts() (all []entitlement.Facts) {
 	for passOrder, pass := range h.held {
-		token := tokenOf(passOrder, pass)
+		token := h.tokenOf(passOrder, pass)
 		lasts := lengthOf("", pass.Lasts)
 		if len(h.paid[passOrder]) == 0 {
 			isFree := pass.Source == passes.FromGift || pass.Source == passes.FromSale
@@ -97,11 +102,19 @@ func (o order) facts() entitlement.Facts {
 		Payment: o.Money, Subscription: o.Subscription.Subscription, Substitute: o.Substitute}
 }
 
-func tokenOf(passOrder string, pass *passes.Holding) entitlement.Token {
+func (h *holder) tokenOf(passOrder string, pass *passes.Holding) entitlement.Token {
 	t := entitlement.Token{PassOrder: passOrder, Expires: pass.Expires, GivenUntil: pass.GivenUntil, NoResale: pass.NoResale,
 		IsArriving: pass.IsArriving(), HasArrived: pass.Phase >= passes.PhaseHeld, IsLost: pass.IsLost, Substitute: pass.Substitute}
 	if pass.Renewing || pass.IsCancelled() { // the last expiry that was read no longer holds
 		t.Expires = time.Time{}
+	}
+
+	if pass.Number != 0 && pass.Phase == passes.PhaseUnclaimed { // an unused link is as good as the pass that it gives
+		t.HasArrived = true
+		t.Expires = pass.PaidUntil
+		if pass.PaidUntil.IsZero() && pass.Lasts > 0 {
+			t.Expires = h.now().Add(lengthOf("", pass.Lasts))
+		}
 	}
 	return t
 }

@@ -33,8 +33,8 @@ type signedOrder struct {
 	Every     string
 	Lasts     int64
 	NoResale  bool
-	To        passes.Recipient
-	// PasskeyDomain is empty for a wallet, and in the sessions of release 0.5.
+	To        passes.Recipient // its Email is the session's own field
+	// PasskeyDomain is empty for a wallet, for an email account, and in the sessions of release 0.5.
 	PasskeyDomain string
 	// Collection is zero in the sessions of release 0.5.
 	Collection adoption.Identity
@@ -67,6 +67,8 @@ func (s *Service) signDomain(order, domain string) string {
 func (s *Service) signCollection(order, identity string) string {
 	return s.mac("collection", []string{order, identity})
 }
+
+func (s *Service) signAccount(order string) string { return s.mac("account", order) }
 
 // metadataOf leaves out empty values, as Stripe does. It is signed, because other shops and other origins may use the
 // same Stripe account.
@@ -107,6 +109,9 @@ func (s *Service) metadataOf(t signedOrder) map[string]string {
 		set("collection", string(identity))
 		set("collection_signature", s.signCollection(t.Order, string(identity)))
 	}
+	if t.To.IsAccount { // likewise
+		set("account_signature", s.signAccount(t.Order))
+	}
 	out[keyPrefix+"signature"] = s.sign(out)
 	return out
 }
@@ -137,6 +142,7 @@ func (s *Service) signedOrderOf(metadata map[string]string) (t signedOrder, ours
 	if hmac.Equal([]byte(get("collection_signature")), []byte(s.signCollection(t.Order, get("collection")))) {
 		_ = json.Unmarshal([]byte(get("collection")), &t.Collection)
 	}
+	t.To.IsAccount = hmac.Equal([]byte(get("account_signature")), []byte(s.signAccount(t.Order)))
 	return t, true
 }
 

@@ -23,7 +23,7 @@ const (
 	Disputed    State = "disputed"
 )
 
-// order is a Checkout Session, as it was last read. It says nothing about its buyer.
+// order is a Checkout Session, as it was last read. Once it is paid, it says nothing about its buyer.
 type order struct {
 	ID string `json:"id"`
 	// PassOrder is the id of its pass's order. That is ID, unless a member has come back.
@@ -48,6 +48,9 @@ type order struct {
 	Subscription subscription `json:"subscription,omitzero"`
 	// DisputedPayment may be an earlier one of a member.
 	DisputedPayment string `json:"disputed_payment,omitempty"`
+
+	// Account is the wallet of the email account that it is for, only while it is unpaid.
+	Account model.Wallet `json:"account,omitzero"`
 
 	// Release 0.5 drops the rest, so such an order is read from Stripe again.
 	HasFacts      bool                `json:"has_facts,omitempty"`
@@ -76,8 +79,12 @@ func (o *order) inferFacts() {
 }
 
 func (t signedOrder) order(session string, live bool) order {
-	return order{ID: t.Order, PassOrder: t.PassOrder, Sale: t.Sale, Contract: t.Contract, Price: t.Price, Every: t.Every,
+	o := order{ID: t.Order, PassOrder: t.PassOrder, Sale: t.Sale, Contract: t.Contract, Price: t.Price, Every: t.Every,
 		Replaces: t.Replaces, Session: session, Test: !live, State: Unpaid, Since: time.Now().UTC()}
+	if t.To.IsAccount {
+		o.Account = t.To.Wallet
+	}
+	return o
 }
 
 func (o order) isReversed() bool { return o.State == Refunded || o.State == Disputed }

@@ -120,6 +120,7 @@ func (s *Service) leaveBehind(o order) error {
 func (st *settlement) run(ctx context.Context, payment string) error {
 	o := &st.order
 	o.PaidAt = st.session.Created.UTC()
+	o.Account = model.Wallet{}
 	o.Replaces = cmp.Or(o.Replaces, st.signed.Replaces) // release 0.5 drops it from the order
 	o.HasFacts = true
 	o.Unapplied = true
@@ -203,8 +204,7 @@ func (st *settlement) askForMinting(isRetry bool) (passes.Order, error) {
 		return passes.Order{}, err
 	}
 
-	buyer := st.session.Customer
-	n := passes.NewOrder{ID: o.PassOrder, Name: buyer.Name, Email: buyer.Email, Lasts: t.Lasts}
+	n := passes.NewOrder{ID: o.PassOrder, Name: st.session.Customer.Name, Email: st.session.Payer(), Lasts: t.Lasts}
 	if o.Every != "" {
 		n.PaidUntil = o.facts().CoversUntil(st.api.Now())
 	}

@@ -33,6 +33,14 @@ func (c *collection) holding(p *pass) Holding {
 	return out
 }
 
+// holdingOf is holding for an order, which may be unclaimed. Needs s.mu.
+func (c *collection) holdingOf(o *order) Holding {
+	if p := c.passes[o.Number]; p != nil {
+		return c.holding(p)
+	}
+	return Holding{Order: c.view(o), Number: o.Number}
+}
+
 // OfOrder returns the first pass of an order, if that is claimed or cancelled.
 func (s Holders) OfOrder(contract model.Address, id string) (_ Holding, found bool) {
 	s.mu.Lock()
@@ -77,6 +85,41 @@ func (s Holders) In(contract model.Address, w model.Wallet) (out []Holding) {
 	}
 	return out
 }
+
+// maxOfBuyer limits OfBuyer, because a company may buy thousands of passes with one address.
+const maxOfBuyer = 20
+
+// OfBuyer returns the newest passes and unused links whose orders have an email address, except cancelled ones.
+func (s Holders) OfBuyer(contract model.Address, email string) (out []Holding) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+
+	for _, l := range slices.Backward(Buyers(s).ordersOfBuyer(buyerKey(email))) {
+		c := l.collection
+		if c.Contract == contract && len(out) < maxOfBuyer && !c.isCancelled(l.order) {
+			out = append(out, c.holdingOf(l.order))
+		}
+	}
+	return out
+}
+
+// SoldTo returns the passes that were paid by card and last put into a wallet, including those that are taken back.
+func (s Holders) SoldTo(w model.Wallet) (out []Holding) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+
+	for _, c := range s.collections {
+		for _, p := range c.passesIn(w) {
+			if p.order != nil && p.order.byCard {
+				out = append(out, c.holding(p))
+			}
+		}
+	}
+	return out
+}
+
+// IsSameBuyer reports whether two email addresses count as one.
+func IsSameBuyer(a, b string) bool { return a != "" && buyerKey(a) == buyerKey(b) }
 
 // Verify asks the chain until when some passes are valid, and which are lost. It skips those with a transaction under way.
 func (s Holders) Verify(ctx context.Context, contract model.Address, all []*Holding) error {

@@ -20,6 +20,9 @@ type Invoice struct {
 	Lines       List[InvoiceLine]    `json:"lines"`
 	Payments    List[InvoicePayment] `json:"payments"`
 	Parent      invoiceParent        `json:"parent"`
+	Transitions struct {
+		PaidAt Time `json:"paid_at"`
+	} `json:"status_transitions"`
 }
 
 type invoiceParent struct {
@@ -102,6 +105,12 @@ func (c *Client) Invoices(ctx context.Context, subscription string) iter.Seq2[In
 			}
 		}
 	}
+}
+
+// PaidInvoices lists the 50 newest paid ones of a subscription, with one call. They may lack some lines.
+func (c *Client) PaidInvoices(ctx context.Context, subscription string) ([]Invoice, error) {
+	query := url.Values{"subscription": {subscription}, "status": {"paid"}, "limit": {"50"}, "expand[]": {"data.payments"}}
+	return firstPage[Invoice](ctx, c, "/v1/invoices", query)
 }
 
 func (c *Client) linesOf(ctx context.Context, invoice string) (lines []InvoiceLine, err error) {

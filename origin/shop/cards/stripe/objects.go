@@ -2,6 +2,7 @@ package stripe
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"time"
 )
@@ -54,6 +55,8 @@ type Session struct {
 	Total         int64             `json:"amount_total"`
 	Currency      string            `json:"currency"`
 	Metadata      map[string]string `json:"metadata"`
+	FixedEmail    string            `json:"customer_email"`
+	CustomerID    string            `json:"customer"` // each subscription has its own
 	Customer      struct {
 		Name  string `json:"name"`
 		Email string `json:"email"`
@@ -66,6 +69,9 @@ type Session struct {
 func (s Session) IsPaid() bool {
 	return s.Status == "complete" && (s.PaymentStatus == "paid" || s.PaymentStatus == "no_payment_required")
 }
+
+// Payer returns the buyer's email address: the one that the session was given, or else the one that they typed.
+func (s Session) Payer() string { return cmp.Or(s.FixedEmail, s.Customer.Email) }
 
 // IsExpired reports whether nobody has paid, and nobody can.
 func (s Session) IsExpired() bool { return s.Status == "expired" }
@@ -80,6 +86,8 @@ type Payment struct {
 // Charge is what became of a payment.
 type Charge struct {
 	Object
+	Payment        string       `json:"payment_intent"`
+	ReceiptURL     string       `json:"receipt_url"`
 	AmountRefunded int64        `json:"amount_refunded"`
 	Refunded       bool         `json:"refunded"` // in full
 	Disputed       bool         `json:"disputed"` // it stays set after an inquiry, or a dispute that was won

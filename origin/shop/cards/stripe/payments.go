@@ -15,6 +15,7 @@ import (
 // NewSession asks for a page on which somebody pays for one item.
 type NewSession struct {
 	Reference      string // our id of the order
+	Email          string // which the buyer then cannot change; may be empty
 	Product        string
 	Amount         int64 // in the currency's smallest unit
 	Currency       string
@@ -52,6 +53,9 @@ func (n NewSession) form(now time.Time) url.Values {
 		labelled = "subscription_data"
 		form.Set("mode", "subscription")
 		form.Set(price+"[recurring][interval]", n.Every)
+	}
+	if n.Email != "" {
+		form.Set("customer_email", n.Email)
 	}
 	if n.Tax {
 		form.Set(price+"[tax_behavior]", "inclusive") // so that buyers pay what our pages say
@@ -136,6 +140,12 @@ func (c *Client) findSession(ctx context.Context, query url.Values) (string, err
 func (c *Client) Payment(ctx context.Context, id string) (out Payment, err error) {
 	err = c.call(ctx, http.MethodGet, "/v1/payment_intents/"+url.PathEscape(id), url.Values{"expand[]": {"latest_charge.refunds"}}, &out)
 	return out, err
+}
+
+// ChargesOf lists the newest charges of a customer, with their refunds.
+func (c *Client) ChargesOf(ctx context.Context, customer string) ([]Charge, error) {
+	query := url.Values{"customer": {customer}, "limit": {"100"}, "expand[]": {"data.refunds"}}
+	return firstPage[Charge](ctx, c, "/v1/charges", query)
 }
 
 // DisputesOf lists the disputes of a payment.

@@ -1,0 +1,83 @@
+package cards
+
+import (
+	"context"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/shop/cards/entitlement"
+	"github.com/streamgate/streamgate/origin/shop/passes"
+)
+
+// This file keeps the buyer of an email account from paying twice.
+
+// isSignedIn reports whether the buyer has proved an account's address. A member's link names the account without that.
+func isSignedIn(to passes.Recipient) bool { return to.IsAccount && to.Email != "" }
+
+// closeOtherDevices leaves an account's open checkouts for a collection paid or abandoned. Until unlock is called, the
+// account's next checkout waits, so that it finds the caller's.
+func (s *Service) closeOtherDevices(ctx context.Context, contract model.Address, w model.Wallet) (unlock func(), err error) {
+	if !s.knowsAllOrders() {
+		if err := s.awaitCatchUp(ctx); err != nil {
+			return nil, err
+		}
+	}
+
+	unlock, err = s.lock(ctx, "account/"+contract.String()+w.String())
+	if err != nil {
+		return nil, err
+	}
+	for _, id := range s.openCheckoutsOf(contract, w) {
+		if err := s.closeIfOpen(ctx, id); err != nil {
+			unlock()
+			return nil, err
+		}
+	}
+	return unlock, nil
+}
+
+func (s *Service) openCheckoutsOf(contract model.Address, w model.Wallet) (ids []string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for id := range s.pending {
+		if o := s.orders[id]; o.Account == w && o.Contract == contract {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
+
+// ownMembership returns the PassOrder of an account's membership; empty if it has none.
+func (s *Service) ownMembership(contract model.Address, to passes.Recipient) string {
+	var own []order
+	for _, pass := range s.cfg.Passes.Holders.In(contract, to.Wallet) {
+		// A stranger can pay for the account's wallet, and then has the link of that pass. She must not rejoin with it.
+		isDelivered := pass.Passkey.Key == to.Passkey.Key
+		if isDelivered && pass.Phase == passes.PhaseHeld && !pass.Withheld {
+			own = append(own, s.paidOrdersOf(s.passOrderOf(pass.Order))...)
+		}
+	}
+	return current(own, s.now()).PassOrder
+}
+
+// checkAddress fails if an account's address has what it wants to buy on a passkey, in a wallet or as an unused link.
+func (s *Service) checkAddress(ctx context.Context, contract model.Address, n NewCheckout, p entitlement.Purchase) error {
+	h := s.newHolder(contract)
+	for _, pass := range s.cfg.Passes.Holders.OfBuyer(contract, n.To.Email) {
+		isUnused := pass.Phase == passes.PhaseUnclaimed
+		hasEnded := isUnused && n.IsBacked != nil && !n.IsBacked(pass.Order)
+		if pass.Wallet != n.To.Wallet && !hasEnded {
+			h.addAlone(s.passOrderOf(pass.Order), pass)
+		}
+	}
+	if h.readChain(ctx) != nil {
+		return errPaused
+	}
+
+	p.Proven = "" // the account cannot replace a membership that is elsewhere
+	if entitlement.Admit(h.facts(), p, s.now()).Refusal != entitlement.Admitted {
+		return fault.At("origin/shop/cards", fault.Conflict, "/address",
+			"this email address has the pass already, on a passkey, in a wallet or as an unused link")
+	}
+	return nil
+}
