@@ -37,9 +37,9 @@ func (s *Server) allowOrigins(next http.Handler) http.Handler {
 			return len(sites) > 0 && configured.OriginAllowed(r) || domain.Page(origin, patterns, nil) || s.fromEdge(r, origin) ||
 				isPublicFile(r.URL.Path) || r.URL.Path == "/readyz" || s.isReferred(r) || s.customerSite(r) != "" || s.isFromSandbox(r), nil
 		},
-		AllowedMethods: []string{"GET", "HEAD", "POST", "DELETE"},
+		AllowedMethods: []string{"GET", "HEAD", "POST", "PUT", "DELETE"},
 		AllowedHeaders: []string{"Authorization", "Content-Type", "Range", "If-Match", "If-None-Match", "If-Range",
-			"CMCD-Request", "CMCD-Object", "CMCD-Session", "CMCD-Status", obs.RequestIDHeader},
+			"CMCD-Request", "CMCD-Object", "CMCD-Session", "CMCD-Status", obs.RequestIDHeader, suppressHeader},
 		ExposedHeaders: []string{"Content-Length", "Content-Range", "Content-Encoding", "ETag", "Retry-After", "Server-Timing",
 			obs.RequestIDHeader, signin.SignOutHeader, signin.EdgesHeader, signin.TokensHeader},
 		MaxAge: preflightAge,

@@ -49,23 +49,26 @@ func (s *Server) library(w http.ResponseWriter, r *http.Request) error {
 	if s.Library == nil {
 		return noHome()
 	}
-	viewer, err := s.signin.Viewer(r)
+	viewer, err := s.libraryOwner(r)
 	if err != nil {
 		return err
 	}
-	if viewer.Site != "" { // it opens only the videos that allow that site
-		return fault.New("edge/server.library", fault.Forbidden, "a login at another site cannot read the library")
-	}
+
+	var positions []positionFacts
+	var reading sync.WaitGroup
+	reading.Go(func() { positions = s.positionsOf(r.Context(), model.PositionQuery{Wallet: viewer.Wallet}) })
 	lib, err := s.Library.Of(r.Context(), viewer.Wallet)
+	reading.Wait()
 	if err != nil {
 		return err
 	}
 	out := struct {
-		Passes  []heldPassFacts `json:"passes"`
-		Courses []courseFacts   `json:"courses"`
-		Partial bool            `json:"partial,omitempty"`
-		More    bool            `json:"more,omitempty"`
-	}{s.heldPasses(r, lib.Passes, viewer.Wallet), make([]courseFacts, len(lib.Courses)), lib.Partial, lib.More}
+		Passes    []heldPassFacts `json:"passes"`
+		Courses   []courseFacts   `json:"courses"`
+		Positions []positionFacts `json:"positions,omitempty"`
+		Partial   bool            `json:"partial,omitempty"`
+		More      bool            `json:"more,omitempty"`
+	}{s.heldPasses(r, lib.Passes, viewer.Wallet), make([]courseFacts, len(lib.Courses)), positions, lib.Partial, lib.More}
 	for i, c := range lib.Courses {
 		out.Courses[i] = courseFacts{Title: c.Title, Series: c.Series, InOrder: c.InOrder}
 		for _, e := range c.Episodes {
@@ -75,6 +78,15 @@ func (s *Server) library(w http.ResponseWriter, r *http.Request) error {
 	w.Header().Set("Cache-Control", "no-store")
 	reply.JSON(w, http.StatusOK, out)
 	return nil
+}
+
+// libraryOwner returns the viewer of a request, if their login may read all that their wallet has.
+func (s *Server) libraryOwner(r *http.Request) (model.Viewer, error) {
+	viewer, err := s.signin.Viewer(r)
+	if err == nil && viewer.Site != "" { // it opens only the videos that allow that site
+		return model.Viewer{}, fault.New("edge/server.libraryOwner", fault.Forbidden, "a login at another site cannot read the library")
+	}
+	return viewer, err
 }
 
 // heldPasses describes passes. Those that have ended get the sales that are read in time. A pass that is bought earlier

@@ -58,6 +58,9 @@ type Parts struct {
 	Home Home
 	// Library has what viewers' managed passes open. It may be nil, and is if the home page is off.
 	Library Library
+	// Positions has where viewers stopped. It is optional, and needs Tickets.
+	Positions Positions
+	Tickets   Tickets
 	// Directory has series and announced videos. Without it, there are none.
 	Directory Directory
 	// Promotions has what pages sell. It is optional.

@@ -35,6 +35,9 @@ func (s *Server) api() []route {
 		{"GET /v1/videos", s.limited(overload.VideoRequest, s.listedVideos)},
 		{"GET /v1/videos:opened", s.limited(overload.SessionRequest, s.openedVideos)},
 		{"GET /v1/library", s.limited(overload.SessionRequest, s.library)},
+		{"GET /v1/library/positions", s.limited(overload.VideoRequest, s.allPositions)},
+		{"GET /v1/library/positions/{video}", s.position},
+		{"PUT /v1/library/positions/{video}", s.putPosition},
 		{"GET /v1/videos/{video}", s.limited(overload.VideoRequest, s.inItsBrowser(s.video))},
 		{"GET /v1/videos/{video}/poster.jpg", s.limited(overload.VideoRequest, s.inItsBrowser(s.poster))},
 		{"GET /v1/videos/{video}/series", s.limited(overload.VideoRequest, s.inItsBrowser(s.seriesOfVideo))},
@@ -133,7 +136,7 @@ func (s *Server) limited(k overload.RequestKind, next handler) handler {
 // with 404.
 func unrouted(mux *http.ServeMux, w http.ResponseWriter, r *http.Request) error {
 	var allowed []string
-	for _, m := range []string{http.MethodGet, http.MethodPost, http.MethodDelete} {
+	for _, m := range []string{http.MethodGet, http.MethodPost, http.MethodPut, http.MethodDelete} {
 		probe := &http.Request{Method: m, URL: r.URL, Host: r.Host}
 		if _, route := mux.Handler(probe); route != "/" {
 			allowed = append(allowed, m)

@@ -23,6 +23,8 @@ type openedSession struct {
 	HLS    string `json:"hls"`
 	HLSAV1 string `json:"hls_av1,omitempty"`
 	Events string `json:"events"`
+	// Position is where a signed-in viewer's player reads and writes its position.
+	Position string `json:"position,omitempty"`
 	// Start lists what a player requests first, relative to HLS. It can request all of them at
 	// once.
 	Start []string `json:"start,omitempty"`
@@ -139,6 +141,7 @@ func (s *Server) sendOpened(w http.ResponseWriter, r *http.Request, viewer model
 	folder, self := base+playback.Prefix+string(ticket)+"/", "/v1/sessions/"+string(info.Session)
 	out := openedSession{SessionInfo: info, HLS: folder + "master.m3u8", Edges: edges, Start: first.Paths, Files: first.Files,
 		Login: s.signin.Renew(w, r), Events: base + self + "/events?ticket=" + url.QueryEscape(string(ticket))}
+	out.Position = s.positionURL(r, viewer, video, ticket)
 	if first.HasAV1 {
 		out.HLSAV1 = folder + model.AV1Master
 	}

@@ -26,6 +26,12 @@ func (s *Server) customerSite(r *http.Request) string {
 		return ""
 	}
 	site := model.Site(origin)
+	if strings.HasPrefix(r.URL.Path, positionsPrefix) {
+		if c, err := s.ticketClaims(r); err == nil && c.Site == site.Host() {
+			return c.Site
+		}
+		return ""
+	}
 	if ticket := ticketOf(r.URL); ticket != "" {
 		if g, err := s.playback.Session(model.WithUserAgent(r.Context(), r.UserAgent()), ticket); err == nil && g.Site != "" && g.Site == site.Host() {
 			return g.Site

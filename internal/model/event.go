@@ -150,6 +150,32 @@ type LastPlay struct {
 	Time  time.Time `json:"time"`
 }
 
+// MaxPositionBatch limits the positions that an edge sends in one request.
+const MaxPositionBatch = 500
+
+// Position is where a viewer stopped in a video. Origins answer a PositionQuery without the last three fields.
+type Position struct {
+	Video    VideoID   `json:"video"`
+	Seconds  float64   `json:"position_seconds"`
+	Duration float64   `json:"duration_seconds"`
+	Time     time.Time `json:"time"` // when it reached the edge
+
+	Wallet        Wallet    `json:"wallet,omitzero"`
+	SessionOpened time.Time `json:"session_opened_at,omitzero"`
+	Public        bool      `json:"public,omitempty"` // the video's gate admits anybody
+}
+
+// Positions is a list of positions between an edge and an origin.
+type Positions struct {
+	Positions []Position `json:"positions"`
+}
+
+// PositionQuery asks for a wallet's position in one video, or in all if Video is empty.
+type PositionQuery struct {
+	Wallet Wallet  `json:"wallet"`
+	Video  VideoID `json:"video,omitempty"`
+}
+
 // Unused is the reason why a session ended that nobody used. Its viewer can continue it, also at
 // another edge.
 const Unused = "unused"

@@ -26,6 +26,7 @@ import (
 	"github.com/streamgate/streamgate/edge/pages/home"
 	"github.com/streamgate/streamgate/edge/pages/storefront"
 	"github.com/streamgate/streamgate/edge/reports/audience"
+	"github.com/streamgate/streamgate/edge/reports/position"
 	"github.com/streamgate/streamgate/edge/server"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
@@ -51,6 +52,7 @@ type role struct {
 	front     *storefront.Follower
 	logins    login.Policy // decides whose login is accepted
 	audience  *audience.Counter
+	tickets   server.Tickets
 	waiting   *waiting.Registry  // where refused viewers wait for a pass
 	yielded   atomic.Bool        // it can play nothing, and leaves viewers to edges that can
 	headless  func(server.Parts) // if not nil, it replaces the server for viewers
@@ -116,6 +118,9 @@ func build(b *node.Base, headless func(server.Parts)) (node.Parts, error) {
 		return r.parts, err
 	}
 
+	positions := position.New(r.upstream, b.Log)
+	r.parts.AddService("positions", positions.Run)
+
 	tally := realpath.NewTally()
 	r.parts.EdgePath = errands{tally, r.upstream, r.videos, segments, b.Conf.Edge.OriginGrace > 0}
 	keys := r.contentKeys(sessions)
@@ -129,6 +134,7 @@ func build(b *node.Base, headless func(server.Parts)) (node.Parts, error) {
 		Pairings: r.pairings(), Rights: rights{b.Watchers, r.videos, r.directory}, Country: b.Places.Country,
 		LongestLogin: func() time.Duration { return min(b.Conf.Edge.LoginMaxTTL, closings.LoginTTL()-b.Conf.Edge.SessionTTL) },
 		Refusals:     b.Watchers, Claims: r.upstream, Waiting: r.waiting, Audience: r.audience, Previews: r.previews(), Links: r.upstream,
+		Positions: positions, Tickets: r.tickets,
 	}, sessions.Count, chainViews.Wake)
 	return r.parts, err
 }

@@ -37,6 +37,8 @@ func (r *role) buildSessions() (*session.Service, *ledger.Ledger, *closing.Regis
 	if err != nil {
 		return nil, nil, nil, err
 	}
+	tickets := login.NewTickets(sealer, r.logins)
+	r.tickets = tickets
 	closings, err := closing.New(r.upstream, r.Neighbours, r.DB, r.Log)
 	if err != nil {
 		return nil, nil, nil, err
@@ -52,7 +54,7 @@ func (r *role) buildSessions() (*session.Service, *ledger.Ledger, *closing.Regis
 	}
 	sessions, err := session.New(cfg, r.Kit.System,
 		session.Ports{Decider: r.Watchers, Videos: publicVideos{r.videos, r.directory}, Views: chainViews,
-			Signer: signer, Audit: decisions, Tickets: login.NewTickets(sealer, r.logins),
+			Signer: signer, Audit: decisions, Tickets: tickets,
 			Seats: tokenSeats, Vouchers: r.vouchers, Closings: closings, Hurry: processors.Hurry}, r.Log, session.NewMetrics(r.Metrics))
 	if err != nil {
 		return nil, nil, nil, err

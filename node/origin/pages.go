@@ -2,6 +2,7 @@ package origin
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"github.com/streamgate/streamgate/internal/fault"
@@ -40,6 +41,18 @@ func (p pages) Announcement(ctx context.Context, id model.VideoID) (model.Public
 	}
 	v.Poster = ready.Poster
 	return v, nil
+}
+
+func (p pages) KeepPositions(positions []model.Position) error {
+	isUnknown := func(one model.Position) bool {
+		_, err := p.catalog.Title(one.Video)
+		return err != nil
+	}
+	return p.stream.viewings.KeepPositions(slices.DeleteFunc(positions, isUnknown))
+}
+
+func (p pages) Positions(q model.PositionQuery) ([]model.Position, error) {
+	return p.stream.viewings.Positions(q)
 }
 
 // URL returns the address of a series' page, next to the watch pages. It is empty while the cluster has no edge.

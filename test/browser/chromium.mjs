@@ -67,9 +67,25 @@ export function launch({ home, flags = [], ...demo }) {
 
 /**
  * Opens a new profile. With `sharesBrowser`, as in the demo of a test file, profiles share a browser unless they need
- * other flags. close() deletes the profile.
+ * other flags. close() deletes the profile. Tests share wallets, so only a profile with `sendsPositions` tells the edge
+ * where its viewer has stopped.
  */
-export async function openBrowser({ sharesBrowser, ca, home, edges, protocol = 'h3', context = {}, rules, flags }) {
+export async function openBrowser({ sendsPositions = false, ...options }) {
+  const browser = await openAnyProfile(options);
+  if (!sendsPositions) await browser.context.addInitScript(dropPositions);
+  return browser;
+}
+
+/** Runs in each page. A route would turn off the browser's cache. */
+function dropPositions() {
+  const { fetch } = window;
+  window.fetch = (...request) => {
+    const isPosition = request[1]?.method === 'PUT' && String(request[0]).includes('/v1/library/positions/');
+    return isPosition ? Promise.resolve(new Response(null, { status: 204 })) : fetch(...request);
+  };
+}
+
+async function openAnyProfile({ sharesBrowser, ca, home, edges, protocol = 'h3', context = {}, rules, flags }) {
   if (sharesBrowser && protocol === 'h3' && !rules && !flags) return openProfile({ ca, edges, protocol }, context);
   const profile = await mkdtemp(join(tmpdir(), 'streamgate-chromium-'));
   const browser = await chromium.launchPersistentContext(profile, {

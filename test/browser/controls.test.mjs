@@ -10,8 +10,8 @@ const demo = runningDemo();
 const open = [];
 afterEach(() => Promise.all(open.splice(0).map((b) => b.close())));
 
-async function playing(context = {}) {
-  const browser = await openBrowser({ ...demo, context });
+async function playing(context = {}, options = {}) {
+  const browser = await openBrowser({ ...demo, context, ...options });
   open.push(browser);
   const watch = new WatchPage(browser.page);
   await watch.open(demo.play);
@@ -149,4 +149,25 @@ test('a video goes on where the viewer stopped, until they sign out', async () =
   await page.locator('#sign-out').click();
   await watch.awaitState('signed-out');
   assert.deepEqual(await page.evaluate(() => Object.keys(localStorage).filter((k) => k.startsWith('streamgate:seen:'))), []);
+});
+
+// Last, because later tests would start at its position.
+test('the position follows the viewer to another device', async () => {
+  const first = await playing(phone, { sendsPositions: true });
+  await first.page.locator('#video').evaluate((v) => (v.currentTime = 12));
+  await first.awaitMediaTime(12.2);
+  const sent = first.page.waitForResponse((r) => r.request().method() === 'PUT');
+  await first.page.locator('#video').evaluate((v) => v.pause());
+  assert.equal((await sent).status(), 204);
+
+  const second = await playing();
+  await until(second, (s) => s.time >= 12, 'continued');
+  const played = await second.page.locator('#video').evaluate((v) => v.played.start(v.played.length - 1));
+  assert.ok(played >= 11.5, `it played from ${played} s`);
+
+  await second.page.goto(new URL('/healthz', demo.play).href);
+  await second.page.evaluate(() => localStorage.clear());
+  await second.page.goto(new URL('/', demo.play).href);
+  await second.page.locator('#go-on', { hasText: 'You stopped at 0:1' }).waitFor();
+  assert.deepEqual([...first.faults, ...second.faults], []);
 });

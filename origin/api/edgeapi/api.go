@@ -207,6 +207,8 @@ func (s *Server) routes() []rest.Route {
 		routes = append(routes, rest.Route{Pattern: "GET /facts/series/{series}", Handle: s.edgesOnly(s.series)},
 			rest.Route{Pattern: "GET /facts/announced/{video}", Handle: s.edgesOnly(s.announcement)},
 			rest.Route{Pattern: "POST /facts/membership", Handle: s.edgesOnly(s.membership)},
+			rest.Route{Pattern: "POST /facts/positions", Handle: s.edgesOnly(s.positions)},
+			rest.Route{Pattern: "POST /positions", Handle: s.edgesOnly(s.keepPositions)},
 			rest.Route{Pattern: "GET /facts/passes", Handle: s.edgesOnly(s.managedPasses)},
 			rest.Route{Pattern: "GET /facts/passes/{chain}/{contract}", Handle: s.edgesOnly(s.passVideos)})
 	}

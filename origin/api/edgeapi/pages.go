@@ -13,12 +13,16 @@ import (
 )
 
 // Pages reads what edges show besides published videos. Its methods fail with NotFound for anything else.
+// It also keeps viewers' positions.
 type Pages interface {
 	PublicSeries(ctx context.Context, id model.SeriesID) (model.PublicSeries, error)
 	Announcement(ctx context.Context, id model.VideoID) (model.PublicVideo, error)
 	ManagedPasses(ctx context.Context) (model.ManagedPasses, error)
 	PassVideos(ctx context.Context, pass model.TokenRef) (model.PassVideos, error)
 	Membership(ctx context.Context, pass model.TokenRef, w model.Wallet) (model.Membership, error)
+	// KeepPositions ignores the videos that this origin does not have.
+	KeepPositions(positions []model.Position) error
+	Positions(q model.PositionQuery) ([]model.Position, error)
 }
 
 // series answers GET /facts/series/{series}.

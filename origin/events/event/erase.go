@@ -78,6 +78,14 @@ func (s *Stream) afterErasure(e model.Event) (_ model.Event, keep bool) {
 	return e, true
 }
 
+// ErasedSince reports whether a wallet was erased at or after a time. It knows the erasures of the last 31 days.
+func (s *Stream) ErasedSince(w model.Wallet, since time.Time) bool {
+	s.writing.Lock()
+	defer s.writing.Unlock()
+	at, erased := s.erased[tombstoneOf(w)]
+	return erased && !since.After(at)
+}
+
 // Erase deletes all events of a wallet, and returns how many there were. Earlier events that edges deliver
 // later are dropped.
 func (s *Stream) Erase(ctx context.Context, w model.Wallet) (deleted int, err error) {

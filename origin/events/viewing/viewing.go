@@ -1,6 +1,6 @@
 // Package viewing remembers when each wallet last played each video, for much longer than the events that say so are
 // kept. It follows the stream of events, so its first run finds the plays that the stream still has. It also tells
-// the catalog who has watched traced videos.
+// the catalog who has watched traced videos, and keeps the positions at which wallets stopped.
 package viewing
 
 import (
@@ -45,6 +45,7 @@ const (
 type Events interface {
 	Changed() <-chan struct{}
 	After(id string, f event.Filter, limit int) (events []model.Event, next string, err error)
+	ErasedSince(w model.Wallet, since time.Time) bool
 }
 
 // Audiences keeps the viewers of traced videos; *catalog.Catalog implements it.
@@ -57,12 +58,15 @@ type Store struct {
 	events    Events
 	audiences Audiences
 	rows      *kv.Bucket // wallet -> a line for each video, newest first: Unix seconds, a space, its id
+	positions *kv.Bucket // wallet -> a positionLine for each video, newest first
 	latest    *memo.Mirror[model.Wallet, model.LastPlay]
 	now       func() time.Time
 
 	mu       sync.Mutex // guards the rest. It is held from reading events to writing them, so that no erasure gets between
 	position string
 	savedAt  time.Time
+
+	publicQuota dailyQuota
 }
 
 // Open reads how far the stream was followed. now is nil for time.Now. The caller must run the Store.
@@ -71,6 +75,7 @@ func Open(db *kv.DB, events Events, audiences Audiences, now func() time.Time) (
 		now = time.Now
 	}
 	s := &Store{events: events, audiences: audiences, rows: db.Bucket("viewings"), now: now, savedAt: now()}
+	s.positions = db.Bucket("positions")
 	s.latest = memo.NewMirror(maxInMemory, s.readLatest)
 	position, err := s.rows.Get([]byte(positionKey))
 	if err != nil && fault.KindOf(err) != fault.NotFound {
@@ -260,10 +265,15 @@ func linesOf(row []byte) iter.Seq[model.LastPlay] {
 	}
 }
 
-// EraseWallet forgets what a wallet has watched. Its events must be erased first.
+// EraseWallet forgets what a wallet has watched, and where it stopped. Its events must be erased first.
 func (s *Store) EraseWallet(w model.Wallet) error {
+	const op = "origin/events/viewing.EraseWallet"
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	defer s.latest.Forget(w)
-	return fault.Wrap("origin/events/viewing.EraseWallet", s.rows.Delete(w[:]))
+
+	if err := s.positions.Delete(w[:]); err != nil {
+		return fault.Wrap(op, err)
+	}
+	return fault.Wrap(op, s.rows.Delete(w[:]))
 }

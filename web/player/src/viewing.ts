@@ -11,6 +11,7 @@ import { Player } from './playback/player';
 import { isPreview } from './preview/id';
 import type { Screen } from './ui/screen';
 import { remember, stoppedAt } from './playback/seen';
+import { PositionSync } from './playback/sync';
 import { Session } from './session/session';
 import { forgetVisits } from './playback/settings';
 import type { PageStartup } from './session/startup';
@@ -34,6 +35,7 @@ export class Viewing implements Parts {
   readonly session: Session;
   readonly login: Login;
   readonly about: About = {};
+  private readonly sync: PositionSync | undefined;
   private readonly off = new AbortController();
 
   constructor(
@@ -52,10 +54,14 @@ export class Viewing implements Parts {
     const explainable = (): Promise<unknown> => Promise.all([this.loadCard(), translated()]);
     this.session = new Session(this, {
       decided: (account) => this.login.recognized(account),
+      opened: ({ receipt }) => receipt && this.session.positionUrl && this.sync?.begin(receipt.wallet),
+      leaving: () => this.sync?.end(),
       signedOut: () => this.login.wanted(),
       absent: () => this.awaitVideo(),
       prepare: () => Promise.race([explainable(), new Promise((done) => setTimeout(done, cardWithin))]),
     });
+    const isOwnPage = host.edge === location.origin;
+    if (!host.isTrailer) this.sync = new PositionSync(id, screen.video, this.player.position, this.session, isOwnPage);
     this.login = new Login(this, (who) => {
       if (!who) forgetVisits();
       tell('account', who);
@@ -70,6 +76,7 @@ export class Viewing implements Parts {
     controls(this, this.off.signal);
     this.player.position.resumeAt(stoppedAt(this.id), this.host.start);
     if (this.host.edge === location.origin) remember(this.id, this.screen.video, this.off.signal);
+    this.sync?.listen(this.off.signal);
     this.followPage(); // after remember(), whose listener needs the position before closing the session discards it
     const words = setTimeout(() => this.showWords(), Math.max(0, wordsWithin - (performance.now() - (this.host.early?.since ?? 0))));
     this.off.signal.addEventListener('abort', () => clearTimeout(words));

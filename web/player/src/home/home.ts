@@ -11,7 +11,8 @@ import * as view from './view';
 import { t, translate, translated } from '../lang';
 import { salesOf } from '../pass/offertexts';
 import type { Choice } from '../ui/screen';
-import { seen } from '../playback/seen';
+import { mergeSeen, seen } from '../playback/seen';
+import { forgetVisits } from '../playback/settings';
 import { followPromotions, type Promotion } from '../shop/promotion';
 import { together } from '../text/words';
 import { short } from '../text/short';
@@ -44,7 +45,7 @@ class HomePage {
     void followPromotions('', (all) => this.showOffers(all));
     await this.list(early.list);
     this.enter = Promise.all([login, demo]).then(([m, d]) => m.homeLogin(this.api, d, this.site, () => void this.refresh()));
-    el('sign-out').addEventListener('click', () => void this.enter?.then((e) => e.signOut()));
+    el('sign-out').addEventListener('click', () => void this.signOut());
     window.addEventListener('pageshow', (e) => e.persisted && void this.recheck()); // back from a video
     const viewer = await this.ask(early);
     this.draw(viewer);
@@ -99,18 +100,26 @@ class HomePage {
 
   /** Asks what the viewer's account opens. */
   private async ask(begun?: HomeStartup): Promise<Viewer> {
+    const { asked } = this;
+    const isCurrent = (): boolean => this.asked === asked; // not after a sign-out
     const unread: Library = { passes: [], courses: [], partial: true };
     const library = get<Library>('/v1/library', begun?.library).catch(() => unread);
     try {
       const opened = await get<{ wallet: string; videos: Opening[] }>('/v1/videos:opened', begun?.opened);
       const passkey = notedAccount().toLowerCase() === opened.wallet.toLowerCase();
+      const own = await library;
+      if (isCurrent()) mergeSeen({ wallet: opened.wallet, positions: own.positions ?? [] });
       if (!this.site.library) return { ...opened, passkey };
       // A customer must not read that they have nothing, only because a server does not answer.
-      const own = await library;
       return own.partial && own.passes.length + own.courses.length === 0 && this.videos.length === 0 ? 'stale' : { ...opened, passkey, library: own };
     } catch (e) {
       return e instanceof Problem && e.status === 401 ? 'nobody' : 'stale';
     }
+  }
+
+  private async signOut(): Promise<void> {
+    await (await this.enter)?.signOut();
+    forgetVisits();
   }
 
   /** Asks again, after signing in or out. */

@@ -2,7 +2,7 @@
 import type { PlanList, SaleLists, SaleOffer } from '../api/api';
 import { t } from '../lang';
 import type { Membership } from '../pass/price';
-import { finished, type Seen } from '../playback/seen';
+import { finished, type Seen, type StoredPosition } from '../playback/seen';
 import { type Episode, progressOf, seriesPath } from '../series/list';
 import { startsText } from '../upcoming/starts';
 import type { List, Tile } from './tiles';
@@ -33,6 +33,7 @@ export interface Course {
 export interface Library {
   passes: HeldPass[];
   courses: Course[];
+  positions?: StoredPosition[];
   partial?: boolean;
   more?: boolean;
 }

@@ -3,7 +3,7 @@
 export class Position {
   /** Where the next start is, in seconds. In a show, 0 means the live edge. */
   start = 0;
-  private linked = 0; // where a link says to start
+  private linked: number | undefined; // where a link says to start
   private reached: number | undefined; // since the last start
   private sameViewer = false; // whoever signs in next
 
@@ -15,7 +15,12 @@ export class Position {
   /** Starts where a link says, or else where the viewer stopped. */
   resumeAt(stopped: number, linked?: number): void {
     this.start = linked ?? stopped;
-    this.linked = linked ?? 0;
+    this.linked = linked;
+  }
+
+  /** Whether a link says where to start. */
+  get isLinked(): boolean {
+    return this.linked !== undefined;
   }
 
   /** Makes the current position the next start. From the last second, a video of this length starts again. */
@@ -31,9 +36,14 @@ export class Position {
     this.sameViewer = true;
   }
 
-  /** Returns to the beginning, or to where the link says. */
+  /** Resets the position, unless it is kept for this sign-in. */
   forget(): void {
-    if (!this.sameViewer) this.start = this.linked;
+    if (!this.sameViewer) this.reset();
+  }
+
+  /** Returns to the beginning, or to where the link says. */
+  reset(): void {
+    this.start = this.linked ?? 0;
   }
 
   private note(): void {

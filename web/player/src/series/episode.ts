@@ -2,7 +2,7 @@
 import type { Api } from '../api/api';
 import { home } from '../home/texts';
 import { t, translated } from '../lang';
-import { finished, seen } from '../playback/seen';
+import { fetchSeen, finished, seen } from '../playback/seen';
 import { clock } from '../text/clock';
 import { el, make } from '../ui/dom';
 import { startsText } from '../upcoming/starts';
@@ -27,6 +27,7 @@ export async function nameSeries(api: Api, id: string): Promise<void> {
     ...(place.next ? [make('a', { href: watchPath(place.next.id, place.id), rel: 'next' }, t('Next episode'))] : []),
   );
   el('title').after(line);
+  await fetchSeen();
   listEpisodes(place, id);
 }
 

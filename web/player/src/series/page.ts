@@ -8,7 +8,7 @@ import { home } from '../home/texts';
 import * as view from '../home/view';
 import { t, translate, translated } from '../lang';
 import { audienceText } from '../pass/rule';
-import { finished, seen } from '../playback/seen';
+import { fetchSeen, finished, seen } from '../playback/seen';
 import { followPromotions, type Promotion, waysToBuy } from '../shop/promotion';
 import { showcase } from '../shop/showcase';
 import type { Choice } from '../ui/choice';
@@ -63,6 +63,7 @@ export async function showSeries(): Promise<void> {
       if (series && isNew) draw(series, promotion);
     });
   void askForOffer();
+  void fetchSeen().then((isSignedIn) => isSignedIn && series && draw(series, promotion));
   // Back from an episode, where the viewer may have bought a pass.
   window.addEventListener('pageshow', (e) => {
     if (!e.persisted || !series) return;

@@ -1,6 +1,23 @@
 // Chooses the edge that serves a session. Paths are the same at every edge, so a failover only
 // changes the origin of the URL.
 
+interface OpenedUrls {
+  events: string;
+  /** Missing without a wallet, in a preview, and from edges of release 0.5. */
+  position?: string;
+}
+
+/**
+ * Where a session's position is read and written, with its newest ticket. That stays at the edge that has offered it,
+ * which has the route, until the session moves.
+ */
+export function positionUrlOf({ events, position }: OpenedUrls, route: Route): string | undefined {
+  if (!position) return undefined;
+  const now = new URL(route.here(events));
+  const hasMoved = now.origin !== new URL(events).origin;
+  return new URL(new URL(position).pathname + now.search, hasMoved ? now : position).href;
+}
+
 /** The edges that accept a session's ticket, and the one in use. */
 export class Route {
   private readonly edges: string[];

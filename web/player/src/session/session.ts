@@ -4,7 +4,7 @@ import type { Prefetched } from '../playback/prefetch';
 import { FirstFrame } from '../playback/reports/firstframe';
 import { type Opened, Problem, type Refusal, type SessionInfo } from '../api/api';
 import { isPreview } from '../preview/id';
-import { Route } from './edges';
+import { positionUrlOf, Route } from './edges';
 import { isTemporary, words } from '../api/errors';
 import { EventStream } from './events';
 import type { Startup } from './startup';
@@ -24,6 +24,8 @@ const signsIn = (p: Problem): boolean => p.status === 401 || p.kind === 'not-lin
 
 export interface Events {
   decided: (account?: string) => void; // the gate let this account in, or refused it
+  opened: (session: Opened) => void; // it does not play yet
+  leaving: () => void; // the session, if any, is still known
   signedOut: () => void; // the edge requires a login
   absent: () => void; // the video is not published
   /** Resolves when the page can explain a refusal, or has waited long enough. */
@@ -62,6 +64,10 @@ export class Session {
   /** The URL of the session's events at the edge in use. */
   get events(): string | undefined {
     return this.opened && this.route?.here(this.opened.events);
+  }
+
+  get positionUrl(): string | undefined {
+    return this.opened && this.route && positionUrlOf(this.opened, this.route);
   }
 
   play(session: Opened): void {
@@ -173,6 +179,7 @@ export class Session {
     this.wait = renewAfter;
     this.route = new Route(session.events, session.edges);
     this.on.decided(session.receipt?.wallet);
+    this.on.opened(session);
     this.parts.store.send({ type: 'session', info: session }); // start the picture first: it takes longest
     if (this.opened !== session) return;
     this.follow(session);
@@ -364,6 +371,7 @@ export class Session {
   }
 
   leave(): void {
+    this.on.leaving();
     this.openings++;
     this.handover?.();
     this.push?.close();
