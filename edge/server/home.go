@@ -61,12 +61,14 @@ func (s *Server) listedVideos(w http.ResponseWriter, r *http.Request) error {
 		// Library is true if viewers may have videos beyond these.
 		Library       bool   `json:"library,omitempty"`
 		PasskeyDomain string `json:"passkey_domain,omitempty"`
+		AccountPage   string `json:"account_page,omitempty"`
 		SiteMoved     bool   `json:"site_moved,omitempty"`
 	}{Videos: []listedFacts{}, Next: next, Partial: s.Home.Partial()}
 	if s.Library != nil {
 		hasPasses, passkeys := s.Library.SignIn(r.Context())
 		out.Library = hasPasses
 		out.PasskeyDomain = passkeys.PasskeyDomain
+		out.AccountPage = passkeys.AccountPage
 		out.SiteMoved = passkeys.SiteMoved
 	}
 	for _, v := range page {

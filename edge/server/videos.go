@@ -29,6 +29,7 @@ type videoFacts struct {
 	Offer            *offerFacts      `json:"offer,omitempty"`
 	Passkeys         string           `json:"passkey_domain,omitempty"`
 	RecoveryURL      string           `json:"recovery_url,omitempty"`
+	AccountPage      string           `json:"account_page,omitempty"`
 	SiteMoved        bool             `json:"site_moved,omitempty"`
 }
 
@@ -61,7 +62,7 @@ func (s *Server) factsOf(ctx context.Context, v *model.PublicVideo) videoFacts {
 	out := videoFacts{
 		ID: v.ID, Title: v.Title, PublicDetails: v.PublicDetails, InSeries: v.Series != "", Renditions: []renditionFacts{},
 		Live: v.Manifest.Live || v.Upcoming != nil && v.Upcoming.Live, Passkeys: v.PasskeyDomain,
-		RecoveryURL: v.RecoveryPage, SiteMoved: v.SiteMoved, Traced: v.Manifest.Traced,
+		RecoveryURL: v.RecoveryPage, AccountPage: v.AccountPage, SiteMoved: v.SiteMoved, Traced: v.Manifest.Traced,
 		Rehearsal: v.Manifest.Video.IsRehearsal(), TrailerIsOpening: v.TrailerIsOpening,
 	}
 	if out.Trailer == "" {

@@ -9,7 +9,8 @@ import (
 type ManagedPasses struct {
 	Passes        []ManagedPass `json:"passes"`
 	PasskeyDomain string        `json:"passkey_domain,omitempty"`
-	SiteMoved     bool          `json:"site_moved,omitempty"` // as in Passkeys
+	SiteMoved     bool          `json:"site_moved,omitempty"`   // as in Passkeys
+	AccountPage   string        `json:"account_page,omitempty"` // likewise
 }
 
 // ManagedPass is a collection of passes that an origin has deployed.

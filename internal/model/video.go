@@ -141,6 +141,8 @@ type Passkeys struct {
 	PasskeyPasses []TokenRef `json:"passkey_passes,omitempty"`
 	// RecoveryPage is where buyers ask for their links again; empty if the origin sends no email.
 	RecoveryPage string `json:"recovery_page,omitempty"`
+	// AccountPage is where holders sign in by email; empty if none can. It needs no PasskeyDomain.
+	AccountPage string `json:"account_page,omitempty"`
 	// SiteMoved is set if some customers have their passes on passkeys of an earlier domain.
 	SiteMoved bool `json:"site_moved,omitempty"`
 }

@@ -38,6 +38,9 @@ func (f facts) checkMail() alert.Finding {
 		return finding(name, check.Warning, "the mail server is slowing emails down", refusal)
 	case h.Problem != "":
 		return finding(name, check.Failing, "emails are not being sent", refusal)
+	case h.LacksCodes:
+		return finding(name, check.Warning, "new customers cannot sign in by email until tomorrow", problem{
+			"today's share of the limit for sign-in codes is used up", raiseLimit + " if your provider allows more"})
 	case h.OverLimit > 0:
 		return finding(name, check.Warning, "some emails wait until tomorrow", problem{
 			fmt.Sprintf("today's limit is reached (waiting emails: %d)", h.OverLimit), raiseLimit + " if your provider allows more"})

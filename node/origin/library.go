@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"maps"
 	"slices"
 	"strings"
 
@@ -65,6 +66,7 @@ func (p pages) ManagedPasses(ctx context.Context) (out model.ManagedPasses, _ er
 		return out, nil
 	}
 	out.PasskeyDomain, _ = p.Conf.PasskeyDomain()
+	out.AccountPage = p.accountPage(slices.Collect(maps.Keys(places))...)
 	out.SiteMoved = p.passes.Buyers.HasStranded()
 
 	offers := make([]passOffer, len(out.Passes))

@@ -45,6 +45,7 @@ import (
 	"github.com/streamgate/streamgate/origin/media/probe"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/cards"
+	"github.com/streamgate/streamgate/origin/shop/emaillogin"
 	"github.com/streamgate/streamgate/origin/shop/mail"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 	"github.com/streamgate/streamgate/origin/shop/sponsor"
@@ -84,6 +85,9 @@ type role struct {
 
 	outbox   *mail.Outbox // nil if neither the file nor the studio can name a mail server
 	settings *settings.Service
+
+	loginKeys loginKeys
+	logins    *emaillogin.Service // nil like passes
 
 	checked checks.Site // each part adds itself
 	monitor *alert.Monitor
@@ -220,6 +224,9 @@ func (r *role) openStorage(ctx context.Context, engine *postgres.Engine) error {
 		return err
 	}
 	if r.cardKeys, err = newCardKeys(master); err != nil {
+		return err
+	}
+	if r.loginKeys, err = newLoginKeys(master); err != nil {
 		return err
 	}
 	return r.openEvents(master)

@@ -113,10 +113,9 @@ func (c cluster) Track(ctx context.Context, ref model.TokenRef) error {
 	return err
 }
 
-// passkeys says how passkeys can satisfy a gate.
+// passkeys says how passkeys and email accounts can satisfy a gate.
 func (r *role) passkeys(gate json.RawMessage) model.Passkeys {
-	domain, _ := r.Conf.PasskeyDomain()
-	if domain == "" || r.passes == nil {
+	if r.passes == nil {
 		return model.Passkeys{}
 	}
 	g, err := r.ParseGate(gate)
@@ -124,10 +123,12 @@ func (r *role) passkeys(gate json.RawMessage) model.Passkeys {
 		return model.Passkeys{}
 	}
 	made := slices.DeleteFunc(g.Rule.Contracts(), func(ref model.TokenRef) bool { return !r.passes.Collections.Made(ref) })
-	if len(made) == 0 {
-		return model.Passkeys{}
+	domain, _ := r.Conf.PasskeyDomain()
+	if len(made) == 0 || domain == "" {
+		return model.Passkeys{AccountPage: r.accountPage(made...)}
 	}
 	out := model.Passkeys{PasskeyDomain: domain, ClaimPage: r.Conf.Origin.PublicURL + "/claim", PasskeyPasses: made}
+	out.AccountPage = r.accountPage(made...)
 	out.SiteMoved = r.passes.Buyers.HasStranded()
 	if r.sendsMail() {
 		out.RecoveryPage = r.Conf.Origin.PublicURL + "/recover"

@@ -24,7 +24,7 @@ func (w *paying) giveaway(number uint32) (contract model.Address, sale model.Sal
 }
 
 func (p *process) askForFree(sale model.SaleRef, key passkeytest.Passkey, request string) (secret string, err error) {
-	return p.passes.Claims.ClaimFree(p.t.Context(), passes.FreeClaim{Sale: sale, To: passes.Credential{Key: key.Key}, Request: request})
+	return p.passes.Claims.ClaimFree(p.t.Context(), passes.FreeClaim{Sale: sale, To: toPasskey(key), Request: request})
 }
 
 // awaitLink returns when the order of a link is in a state, or the process is dead.

@@ -102,6 +102,9 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 	if err := r.buildCards(); err != nil {
 		return err
 	}
+	if err := r.buildEmailLogin(); err != nil {
+		return err
+	}
 	if err := r.buildChecks(); err != nil {
 		return err
 	}
@@ -144,7 +147,7 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 			Replies: r.catalog, Uploads: r.uploads, Checks: checks, Archive: importer{archiver, r.gateChanged},
 			Inbox: inbox, Metrics: m, Gateway: ipfs, Studio: pages, Client: web.ClientPackage(), Losses: r.lossCounter(directory),
 			Passes: r.passes, Labels: labels, Shop: r.catalog, Passkeys: passkeys, Customers: directory, Viewings: r.stream.viewings,
-			Mail: outbox, Cards: r.cards, Traces: traces, Money: money, Monitor: r.monitor, Setup: r.settings,
+			Mail: outbox, Logins: r.logins, Cards: r.cards, Traces: traces, Money: money, Monitor: r.monitor, Setup: r.settings,
 			Downloads: r.pipeline, Excerpts: r.excerpts, Trailers: r.trailers, Fetcher: r.fetcher,
 		})
 	if err != nil {
@@ -197,17 +200,24 @@ func (r *role) loadIndex(ctx context.Context) error {
 	return nil
 }
 
+// loginDomains returns the hosts of the admitted nodes; nil if the operator makes their certificates.
+func (r *role) loginDomains() func() []string {
+	if r.admission != nil {
+		return r.admission.Domains // it knows new nodes first
+	}
+	return r.MoreDomains()
+}
+
 // serveNodes builds the server for edges and other origins.
 func (r *role) serveNodes(m *rest.Metrics) error {
 	ln, err := r.migration.shared.listeners.listen(r.Conf.Cluster.PeerAddr)
 	if err != nil {
 		return fault.As("cluster.peer_addr", fault.Unavailable, err)
 	}
-	accepted := login.Config{Domains: r.Conf.Origin.LoginDomains, More: r.MoreDomains(), Sites: true, TTL: r.Conf.Origin.LoginTTL, VisitKey: r.visitKey}
+	accepted := login.Config{Domains: r.Conf.Origin.LoginDomains, More: r.loginDomains(), Sites: true, TTL: r.Conf.Origin.LoginTTL, VisitKey: r.visitKey}
 	certs, around := r.Certs.Server(), func(h http.Handler) http.Handler { return h }
 	if r.admission != nil {
 		certs, around = r.admission.TLS(certs), r.admission.Handler
-		accepted.More = r.admission.Domains // it knows new nodes first
 	}
 	claims, err := r.buildSponsor()
 	if err != nil {
@@ -225,7 +235,8 @@ func (r *role) serveNodes(m *rest.Metrics) error {
 			Blobs: rehearsalBlobs{content, r.shows}, Keys: rehearsalKeys{r.keys, r.shows},
 			Facts: r.posters, Listing: pages{r}, Pages: pages{r}, Shop: r.catalog, Nonces: r.catalog, Vouchers: r.catalog,
 			Shows:    r.shows,
-			Closings: r.catalog, Events: r.stream.activity.Intake(r.stream.events, r.edgeRunning), Pairings: pairing.New(), Accounts: r.accounts, Audit: r.catalog,
+			Closings: deviceClosings{r.catalog, r.logins},
+			Events:   r.stream.activity.Intake(r.stream.events, r.edgeRunning), Pairings: pairing.New(), Accounts: r.accounts, Audit: r.catalog,
 			Requests: m, Metrics: edgeapi.NewMetrics(r.Metrics), Claims: claims, Previews: previews{r.previews, r}, ViewerLinks: r.viewers, Chunks: r.chunks,
 		})
 	if err != nil {

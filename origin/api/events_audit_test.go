@@ -19,6 +19,9 @@ var unaudited = []string{"POST /v1/login/nonce", "POST /v1/login/verify", "POST 
 	"POST /v1/videos/{video}/captions:read", "POST /v1/videos/{video}/chapters:read", "POST /v1/wallets:read",
 	"POST /v1/wallets:getNames", "POST /v1/claims:read", "POST /v1/claims", "POST /v1/claims:move",
 	"POST /v1/claims:readFree", "POST /v1/claims:free", "POST /v1/claims:recover", // events record these
+	"POST /v1/account:sendCode", "POST /v1/account:readLink", "POST /v1/account:verify", "POST /v1/account:read",
+	"POST /v1/account:readPayments", "POST /v1/account:signIn", "POST /v1/account:signOut", "POST /v1/account:signOutAll",
+	"POST /v1/account:move", "POST /v1/account:recover",
 	"POST /v1/checkouts:readSale", "POST /v1/checkouts", "POST /v1/checkouts:read", "POST /v1/cards/webhook",
 	"PATCH /v1/uploads/{upload}", "POST /v1/uploads/{upload}", "PUT /v1/videos/{video}/traces/{trace}/copy"}
 

@@ -104,7 +104,7 @@ func (s *Server) erase(ctx context.Context, w model.Wallet, e *erasure) error {
 	if e.ViewerLinks += n; err != nil {
 		return err
 	}
-	if err := s.eraseName(w); err != nil {
+	if err := s.eraseName(ctx, w); err != nil {
 		return err
 	}
 	n, err = s.Events.Erase(ctx, w)
@@ -123,12 +123,10 @@ func (s *Server) erase(ctx context.Context, w model.Wallet, e *erasure) error {
 	return err
 }
 
-// eraseName removes what a wallet's owner is called: its name, and the names and ids of its orders.
-func (s *Server) eraseName(w model.Wallet) error {
-	if s.Passes != nil {
-		if err := s.Passes.Buyers.EraseWallet(w); err != nil {
-			return err
-		}
+// eraseName removes what a wallet's owner is called: its name, the names and ids of its orders, and its email account.
+func (s *Server) eraseName(ctx context.Context, w model.Wallet) error {
+	if err := s.shop.EraseWallet(ctx, w); err != nil {
+		return err
 	}
 	return s.Labels.SetNames(map[model.Wallet]string{w: ""})
 }

@@ -47,6 +47,7 @@ func TestEveryRouteButHealthAndOpenAPINeedsTheToken(t *testing.T) {
 					continue
 				}
 				if path == "/" || path == "/claim" || path == "/recover" || path == "/buy" || strings.HasPrefix(path, "/pass/") ||
+					path == "/account" || strings.HasPrefix(path, "/v1/account:") ||
 					strings.HasPrefix(path, "/studio/") || strings.HasPrefix(path, "/ipfs/") { // open to anybody if they are enabled
 					if a.StatusCode != 404 {
 						t.Errorf("%s without studio and gateway: %s", path, a.Status)

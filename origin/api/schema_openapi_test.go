@@ -35,6 +35,7 @@ func TestOpenAPIMatchesTheRoutes(t *testing.T) {
 			open := op.Security != nil && len(*op.Security) == 0
 			if isOpen := path == "/healthz" || path == "/readyz" || path == "/openapi.json" || path == "/client.tgz" || path == "/v1/logout" || path == "/" ||
 				path == "/claim" || path == "/recover" || strings.HasPrefix(path, "/v1/claims") ||
+				path == "/account" || strings.HasPrefix(path, "/v1/account:") ||
 				path == "/buy" || strings.HasPrefix(path, "/pass/") || path == "/v1/cards/webhook" || strings.HasPrefix(path, "/v1/checkouts") ||
 				strings.HasPrefix(path, "/studio/") || strings.HasPrefix(path, "/v1/login/") || strings.HasPrefix(path, "/ipfs/"); open != isOpen {
 				t.Errorf("%s %s: open is %v", method, path, open)

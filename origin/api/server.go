@@ -28,6 +28,7 @@ import (
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/cards"
 	"github.com/streamgate/streamgate/origin/shop/customers"
+	"github.com/streamgate/streamgate/origin/shop/emaillogin"
 	"github.com/streamgate/streamgate/origin/shop/label"
 	"github.com/streamgate/streamgate/origin/shop/loss"
 	"github.com/streamgate/streamgate/origin/shop/mail"
@@ -85,7 +86,7 @@ type Config struct {
 	Log             *zap.Logger
 }
 
-// Parts are the services that the API calls. All but Gateway, Studio, Client, Passes, Cards and Mail are required.
+// Parts are the services that the API calls. All but Gateway, Studio, Client, Passes, Cards, Logins and Mail are required.
 type Parts struct {
 	Videos   Videos
 	Posters  Posters
@@ -135,6 +136,8 @@ type Parts struct {
 	Money     *moneygrant.Registry
 	// Mail sends claim links; nil or off without a server.
 	Mail *mail.Outbox
+	// Logins signs customers in by email; nil without Passes.
+	Logins *emaillogin.Service
 	// Cards sells passes through Stripe; nil like Passes.
 	Cards    *cards.Service
 	Viewings *viewing.Store
@@ -197,7 +200,7 @@ func New(cfg Config, parts Parts) (*Server, error) {
 	s := &Server{Parts: parts, cfg: cfg, token: sha256.Sum256([]byte(cfg.Token)), streams: make(chan struct{}, cfg.Streams),
 		archives: make(chan struct{}, maxArchives)}
 	s.stop, s.ended = context.WithCancel(context.Background())
-	s.shop = shop.Handlers{Passes: s.Passes, Cards: s.Cards, Mail: s.Mail, Labels: s.Labels, Customers: s.Customers,
+	s.shop = shop.Handlers{Passes: s.Passes, Cards: s.Cards, Mail: s.Mail, Logins: s.Logins, Labels: s.Labels, Customers: s.Customers,
 		Accounts: s.Accounts, Cluster: s.Cluster, Offers: s.Shop, Videos: s.Videos, GetSeries: s.Series.GetSeries,
 		ClaimPage: s.studio(Studio.ClaimPage), PageURL: s.pageURL, ReadJPEG: s.readJPEG, Money: s.Money,
 		PublicURL: cfg.PublicURL, IsTestChain: cfg.IsTestChain, StripeStandIn: cfg.StripeStandIn}

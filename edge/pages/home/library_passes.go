@@ -106,6 +106,7 @@ func (p *passList) all(ctx context.Context) (out allPasses) {
 			continue
 		}
 		out.passkeys.PasskeyDomain = cmp.Or(out.passkeys.PasskeyDomain, list.PasskeyDomain)
+		out.passkeys.AccountPage = cmp.Or(out.passkeys.AccountPage, list.AccountPage)
 		out.passkeys.SiteMoved = out.passkeys.SiteMoved || list.SiteMoved
 		for _, one := range list.Passes {
 			if !known[one.Ref] {

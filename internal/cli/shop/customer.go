@@ -1,6 +1,7 @@
 package shop
 
 import (
+	"fmt"
 	"net/url"
 
 	"github.com/spf13/cobra"
@@ -13,7 +14,7 @@ import (
 func CustomerCmd(api *kit.API) *cobra.Command {
 	parent := &cobra.Command{Use: "customer", Short: "List who has, had or is owed a pass, and when they last watched",
 		Example: "  streamgate customer list --state unclaimed\n  streamgate customer export > customers.csv"}
-	parent.AddCommand(customerListCmd(api), customerShowCmd(api), customerExportCmd(api))
+	parent.AddCommand(customerListCmd(api), customerShowCmd(api), customerExportCmd(api), customerSignOutCmd(api))
 	return parent
 }
 
@@ -60,5 +61,22 @@ func customerExportCmd(api *kit.API) *cobra.Command {
 	cmd.Flags().StringVarP(&out, "out", "o", "", "`FILE` to write (default: standard output)")
 	cmd.Flags().BoolVar(&partial, "partial", false, "export even if the chain has not been read in full")
 	customerFlags(cmd, params)
+	return cmd
+}
+
+func customerSignOutCmd(api *kit.API) *cobra.Command {
+	cmd := &cobra.Command{Use: "sign-out CUSTOMER", Short: "Sign all devices out of a customer's email account", Args: cobra.ExactArgs(1),
+		Long: `Sign all devices out of a customer's email account, and stop what plays on them.
+
+Whoever reads the mailbox can sign in again. If that is a thief, also run 'streamgate passes replace'.`,
+		Example: "  streamgate customer sign-out 0x70997970C51812dc3A010C7d01b50e0d17dc79C8   # a wallet, or an id from the list",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			var out map[string]any
+			if err := api.Call(cmd.Context(), "POST", client.Path("/v1/customers/%s", args[0])+":signOut", nil, &out); err != nil {
+				return err
+			}
+			return api.Print(out, fmt.Sprint("devices signed out: ", out["devices"]))
+		}}
+	cmd.Flags().BoolVar(&api.JSON, "json", false, "print JSON")
 	return cmd
 }

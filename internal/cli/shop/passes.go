@@ -23,7 +23,7 @@ the operator's key signs and pays, within its daily limit.`,
 		Example: "  streamgate passes create 'Yard Crew 2026' --supply 200\n  streamgate passes give 0xe7f1… crew.txt"}
 	parent.PersistentFlags().BoolVar(&api.JSON, "json", false, "print JSON")
 
-	var symbol, recovery string
+	var symbol, recovery, emailLogin string
 	var lasts time.Duration
 	var supply, chain uint64
 	var profile *ProfileFlags
@@ -33,6 +33,9 @@ the operator's key signs and pays, within its daily limit.`,
 			in := map[string]any{"name": args[0], "symbol": symbol, "supply": supply, "chain": chain}
 			if recovery != "" { // older origins reject the member
 				in["recovery"] = recovery
+			}
+			if emailLogin != "" { // likewise
+				in["email_login"] = emailLogin
 			}
 			if profile.AnyGiven() {
 				if err := profile.addTo(in, model.PassProfile{}); err != nil {
@@ -48,6 +51,7 @@ the operator's key signs and pays, within its daily limit.`,
 		}}
 	create.Flags().StringVar(&symbol, "symbol", "", "short name (default: the first letters of NAME)")
 	create.Flags().StringVar(&recovery, "recovery", "", "`mail` lets buyers move their pass to a new passkey by email (default: off)")
+	create.Flags().StringVar(&emailLogin, "email-login", "", "`on` lets buyers keep the pass in an email account (default: off)")
 	create.Flags().Uint64Var(&supply, "supply", 0, "maximum number of passes; 0 for the limit of 100,000")
 	create.Flags().Uint64Var(&chain, "chain", 0, "`ID` of the chain (default: the first on which the operator pays)")
 	create.Flags().DurationVar(&lasts, "lasts", 0, "how long a pass is valid under an erc5643 rule (default: for ever)")
@@ -59,7 +63,8 @@ the operator's key signs and pays, within its daily limit.`,
 		passesHoldersCmd(api), passesRenewCmd(api), passesTakeBackCmd(api), passesReplaceCmd(api),
 		passesLinkCmd(api), passesLinksCmd(api), passesCancelCmd(api), passesOrdersCmd(api),
 		passesSellCmd(api), passesSalesCmd(api), passesEndSaleCmd(api), passesOfferCmd(api),
-		passesPaymentsCmd(api), passesMailCmd(api), passesRecoveryCmd(api), passesProfileCmd(api), passesStrandedCmd(api))
+		passesPaymentsCmd(api), passesMailCmd(api), passesRecoveryCmd(api), passesEmailLoginCmd(api),
+		passesProfileCmd(api), passesStrandedCmd(api))
 	return parent
 }
 

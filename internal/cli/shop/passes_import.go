@@ -24,14 +24,15 @@ type importedList struct {
 		State        string    `json:"state,omitempty"`
 		RenewedUntil time.Time `json:"renewed_until,omitzero"`
 	} `json:"orders"`
-	CSV     string `json:"csv,omitempty"`
-	Warning string `json:"warning,omitempty"`
-	Emails  *int   `json:"emails,omitempty"`
+	CSV      string `json:"csv,omitempty"`
+	Warning  string `json:"warning,omitempty"`
+	Emails   *int   `json:"emails,omitempty"`
+	Accounts *int   `json:"accounts,omitempty"`
 }
 
 // importFlags say which rows of a list get a link.
 type importFlags struct {
-	column                         string
+	column, deliver                string
 	products, include, exclude     []string
 	everyItem, renew, mail, dryRun bool
 	lasts                          time.Duration
@@ -49,15 +50,18 @@ func (f importFlags) query() url.Values {
 	if f.mail {
 		q.Set("mail", "true")
 	}
+	if f.deliver != "" {
+		q.Set("deliver", f.deliver)
+	}
 	if f.lasts != 0 {
 		q.Set("lasts_seconds", strconv.FormatFloat(math.Ceil(f.lasts.Seconds()), 'f', 0, 64))
 	}
 	return q
 }
 
-// needsNewOrigin reports whether a flag is set that an origin of release 0.4 would ignore.
+// needsNewOrigin reports whether a flag is set that an origin of an earlier release would ignore.
 func (f importFlags) needsNewOrigin() bool {
-	return len(f.products)+len(f.include)+len(f.exclude) > 0 || f.everyItem || f.renew || f.mail || f.lasts != 0
+	return len(f.products)+len(f.include)+len(f.exclude) > 0 || f.everyItem || f.renew || f.mail || f.lasts != 0 || f.deliver != ""
 }
 
 func passesLinksCmd(api *kit.API) *cobra.Command {
@@ -83,12 +87,15 @@ Standard error says why a row is left out. The same list gives the same links ag
 					return out, err
 				}
 				if f.needsNewOrigin() {
-					probe, err := send(importFlags{column: f.column, everyItem: f.everyItem, products: f.products, dryRun: true})
+					probe, err := send(importFlags{column: f.column, everyItem: f.everyItem, products: f.products, deliver: f.deliver, dryRun: true})
 					if err != nil {
 						return err
 					}
 					if probe.Statuses == nil {
 						return kit.Usagef("the origin is too old to choose rows or a validity, to renew or to send email: upgrade it, or edit the file")
+					}
+					if f.deliver == "email" && probe.Accounts == nil {
+						return kit.Usagef("the origin is too old for email accounts: upgrade it, or leave out --deliver")
 					}
 				}
 				out, err := send(f)
@@ -105,6 +112,7 @@ Standard error says why a row is left out. The same list gives the same links ag
 	cmd.Flags().BoolVar(&f.everyItem, "every-item", false, "make a link for each item that was bought, as for tickets")
 	cmd.Flags().BoolVar(&f.renew, "renew", false, "also extend the passes that the buyers have already")
 	cmd.Flags().BoolVar(&f.mail, "mail", false, "send each unused link to its buyer, unless it was sent before")
+	deliverFlag(cmd, &f.deliver)
 	lastsFlag(cmd, &f.lasts)
 	cmd.Flags().BoolVar(&f.dryRun, "dry-run", false, "print who would get a link, and change nothing")
 	return cmd
@@ -114,6 +122,9 @@ func printImport(api *kit.API, file string, out importedList, f importFlags) err
 	kit.PrintNotes(api.Err, out.Notes)
 	if out.Warning != "" {
 		fmt.Fprintln(api.Err, "warning:", kit.Printable(out.Warning))
+	}
+	if out.Accounts != nil {
+		fmt.Fprintln(api.Err, "passes for email accounts:", *out.Accounts)
 	}
 	if f.renew && !f.dryRun {
 		renewed := 0

@@ -13,7 +13,7 @@ import (
 )
 
 func passesLinkCmd(api *kit.API) *cobra.Command {
-	var name, email, mail, until string
+	var name, email, mail, until, deliver string
 	var again bool
 	var lasts time.Duration
 	cmd := &cobra.Command{Use: "link CONTRACT ORDER_ID", Short: "Print the claim link of an order or a person",
@@ -27,6 +27,9 @@ func passesLinkCmd(api *kit.API) *cobra.Command {
 			if mail != "" {
 				in["mail"] = mail
 			}
+			if deliver != "" {
+				in["deliver"] = deliver
+			}
 			if again {
 				in["again"] = true
 			}
@@ -34,7 +37,10 @@ func passesLinkCmd(api *kit.API) *cobra.Command {
 				return err
 			}
 			return passCall(cmd.Context(), api, args[0], "/claim_links", in, func(out map[string]any) any {
-				if out["state"] != "open" {
+				isDelivered := deliver == "email" && out["state"] == "claiming"
+				if isDelivered {
+					fmt.Fprintln(api.Err, "the pass is on its way to the buyer's email account")
+				} else if out["state"] != "open" {
 					fmt.Fprintln(api.Err, kit.Printable(fmt.Sprint("the order is not open: ", out["state"])))
 				}
 				if mail != "" {
@@ -54,8 +60,13 @@ func passesLinkCmd(api *kit.API) *cobra.Command {
 	cmd.Flags().StringVar(&mail, "mail", "", "send the link to this `ADDRESS`, unless it was sent there before")
 	cmd.Flags().StringVar(&until, "until", "", "`DATE` or time at which the pass ends, however late it is claimed")
 	cmd.Flags().BoolVar(&again, "again", false, "give a cancelled order a new pass and a new link")
+	deliverFlag(cmd, &deliver)
 	lastsFlag(cmd, &lasts)
 	return cmd
+}
+
+func deliverFlag(cmd *cobra.Command, value *string) {
+	cmd.Flags().StringVar(value, "deliver", "", "`email` mints the pass at once, into the account of the buyer's address (default: link)")
 }
 
 func passesReplaceCmd(api *kit.API) *cobra.Command {
@@ -115,5 +126,18 @@ func passesRecoveryCmd(api *kit.API) *cobra.Command {
 		Args: cobra.ExactArgs(2), Example: "  streamgate passes recovery 0xe7f1… mail",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return passCall(cmd.Context(), api, args[0], ":setRecovery", map[string]any{"recovery": args[1]}, saying("recovery: "+args[1]))
+		}}
+}
+
+func passesEmailLoginCmd(api *kit.API) *cobra.Command {
+	return &cobra.Command{Use: "email-login CONTRACT on|off", Short: "Let new buyers keep a pass in an email account, or not",
+		Long: `With on, buyers need only their email address: a code signs in any of their devices.
+
+The origin holds the keys of these accounts, and whoever reads a customer's mailbox can use theirs.
+With off, the passes that are in accounts stay there, and keep working.`,
+		Args: cobra.ExactArgs(2), Example: "  streamgate passes email-login 0xe7f1… on",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			in := map[string]any{"email_login": args[1]}
+			return passCall(cmd.Context(), api, args[0], ":setEmailLogin", in, saying("email login: "+args[1]))
 		}}
 }

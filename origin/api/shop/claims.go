@@ -37,6 +37,9 @@ type claimBody struct {
 	Videos   []CourseVideo     `json:"videos"`
 	standingBody
 
+	EmailLogin bool `json:"email_login,omitempty"` // it can go to an email account
+	InAccount  bool `json:"in_account,omitempty"`  // it is in one
+
 	PasskeyDomain     string `json:"passkey_domain,omitempty"`
 	passes.Credential        // of the passkey that has the pass
 	// StrandedAt is the domain of that passkey, if the site has moved to another.
@@ -49,6 +52,14 @@ type claimBody struct {
 	NoResale  bool              `json:"no_resale,omitempty"` // the pass stays on passkeys
 
 	Membership *model.Membership `json:"membership,omitempty"`
+
+	pass model.TokenRef
+}
+
+func newClaimBody(c passes.Collection, o passes.Order) claimBody {
+	return claimBody{Pass: c.Name, Chain: c.Chain, Contract: evm.Checksum(c.Contract), Token: o.Token,
+		Free: o.Source == passes.FromSale, Lasts: o.Lasts, State: o.State, Videos: []CourseVideo{}, NoResale: o.NoResale,
+		InAccount: o.InAccount && o.State != passes.OrderOpen, pass: model.TokenRef{Chain: c.Chain, Contract: c.Contract, ID: o.Token}}
 }
 
 func (s *Handlers) backsLink(m account.Maker) bool {
@@ -82,7 +93,7 @@ type claimRequest struct {
 	recipientBody
 }
 
-// claim answers POST /v1/claims {secret, wallet} or {secret, passkey, credential_id, device_bound}.
+// claim answers POST /v1/claims {secret, wallet}, {secret, deliver} or {secret, passkey, credential_id, device_bound}.
 func (s *Handlers) claim(w http.ResponseWriter, r *http.Request, in claimRequest) error {
 	to, err := s.recipientOf(r, in.recipientBody)
 	if err != nil {
@@ -94,8 +105,9 @@ func (s *Handlers) claim(w http.ResponseWriter, r *http.Request, in claimRequest
 	return s.sendClaim(w, r, in.linkRequest)
 }
 
-// recipientBody names a wallet or a passkey.
+// recipientBody names a wallet, a passkey, or the email account of the request's device.
 type recipientBody struct {
+	Deliver      string `json:"deliver"`
 	Wallet       string `json:"wallet"`
 	Passkey      string `json:"passkey"`
 	CredentialID string `json:"credential_id"`
@@ -104,6 +116,9 @@ type recipientBody struct {
 
 func (s *Handlers) recipientOf(r *http.Request, in recipientBody) (to passes.Recipient, err error) {
 	const op = "origin/api/shop.recipientOf"
+	if in.Deliver != "" {
+		return s.accountRecipient(r, in)
+	}
 	if in.Passkey == "" {
 		to.Wallet, err = rest.WalletOf("/wallet", evm.Tidy(in.Wallet))
 		return to, err
@@ -123,6 +138,16 @@ func (s *Handlers) recipientOf(r *http.Request, in recipientBody) (to passes.Rec
 	to.Passkey.DeviceBound = in.DeviceBound
 	to.Wallet = to.Passkey.Key.Account()
 	return to, nil
+}
+
+func (s *Handlers) accountRecipient(r *http.Request, in recipientBody) (passes.Recipient, error) {
+	if in != (recipientBody{Deliver: byEmail}) || s.hasAccounts() != nil {
+		return passes.Recipient{}, fault.At("origin/api/shop.accountRecipient", fault.Invalid, "/deliver",
+			"want email, without a wallet or a passkey, on a site that has email accounts")
+	}
+
+	who, err := s.Logins.SessionOf(customerCookieOf(r))
+	return who.Recipient(), err
 }
 
 // checkPasskeyPage fails unless a passkey from the request's page can sign in.
@@ -178,8 +203,8 @@ func (s *Handlers) sendClaim(w http.ResponseWriter, r *http.Request, in linkRequ
 	if err != nil {
 		return err
 	}
-	out := claimBody{Pass: c.Name, Chain: c.Chain, Contract: evm.Checksum(c.Contract), Token: o.Token,
-		Free: o.Source == passes.FromSale, Lasts: o.Lasts, State: o.State, Videos: []CourseVideo{}, NoResale: o.NoResale}
+	out := newClaimBody(c, o)
+	out.EmailLogin = c.EmailLogin && s.Mail.IsOn()
 	if in.Picture {
 		out.Picture, _ = s.Labels.Picture(c.Contract) // the page works without one
 	}
@@ -196,10 +221,13 @@ func (s *Handlers) sendClaim(w http.ResponseWriter, r *http.Request, in linkRequ
 	}
 
 	if out.State == passes.OrderClaimed {
-		if err := s.addCourse(r.Context(), &out, c, in); err != nil {
+		if err := s.addCourse(r.Context(), &out, s.Passes.Claims.Standing(r.Context(), in.Secret), in.Video); err != nil {
 			return err
 		}
-		out.Credential, out.MoveNonce, out.NotMoved = o.Passkey, o.MoveNonce, o.NotMoved
+		out.NotMoved = o.NotMoved
+		if !o.InAccount {
+			out.Credential, out.MoveNonce = o.Passkey, o.MoveNonce
+		}
 		out.StrandedAt = s.Passes.Buyers.StrandedAt(o.Wallet)
 		if s.Cards != nil && !out.Gone {
 			out.Membership = s.Cards.Membership(o)

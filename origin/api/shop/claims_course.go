@@ -40,15 +40,14 @@ type standingBody struct {
 	Plans []model.OfferPlan `json:"plans,omitempty"` // that sell the pass again, by card or at another shop
 }
 
-// addCourse adds to a claimed link how long its pass is valid, and what it opens now.
-func (s *Handlers) addCourse(ctx context.Context, out *claimBody, c passes.Collection, in linkRequest) error {
-	standing := s.Passes.Claims.Standing(ctx, in.Secret)
+// addCourse adds to a claimed link how long its pass is valid, and what it opens now. first may be empty.
+func (s *Handlers) addCourse(ctx context.Context, out *claimBody, standing passes.Standing, first model.VideoID) error {
 	if standing.Gone {
 		out.Gone = true
 		return nil
 	}
 	out.EndsAt, out.Ended = standing.EndsAt, standing.Ended()
-	course, err := s.Cluster.Course(ctx, model.TokenRef{Chain: c.Chain, Contract: c.Contract, ID: out.Token}, out.Ended)
+	course, err := s.Cluster.Course(ctx, out.pass, out.Ended)
 	if err != nil {
 		return err
 	}
@@ -57,7 +56,7 @@ func (s *Handlers) addCourse(ctx context.Context, out *claimBody, c passes.Colle
 		out.OfferURL, out.OfferWords, out.OnSale = course.Offer.URL, course.Offer.Words, len(course.Offer.Sales) > 0
 		out.Plans = slices.DeleteFunc(course.Offer.Plans, func(p model.OfferPlan) bool { return p.URL == "" })
 	}
-	if i := slices.IndexFunc(course.Videos, func(v CourseVideo) bool { return v.ID == in.Video }); i >= 0 {
+	if i := slices.IndexFunc(course.Videos, func(v CourseVideo) bool { return v.ID == first }); i >= 0 {
 		out.Videos = append(out.Videos, course.Videos[i])
 		course.Videos = slices.Delete(course.Videos, i, i+1)
 	}

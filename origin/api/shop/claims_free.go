@@ -59,7 +59,8 @@ func (s *Handlers) readFreeOffer(w http.ResponseWriter, r *http.Request, in free
 		Picture       []byte `json:"picture,omitempty"`
 		Lasts         int64  `json:"lasts_seconds,omitempty"`
 		PasskeyDomain string `json:"passkey_domain,omitempty"`
-	}{Pass: offer.Name, Lasts: offer.Lasts}
+		EmailLogin    bool   `json:"email_login,omitempty"`
+	}{Pass: offer.Name, Lasts: offer.Lasts, EmailLogin: s.deliversByEmail(offer.Contract)}
 	out.Picture, _ = s.Labels.Picture(offer.Contract) // the page works without one
 	out.PasskeyDomain = s.passkeyDomain()
 	return rest.Send(w, http.StatusOK, out)
@@ -72,11 +73,11 @@ type freeRequest struct {
 }
 
 // claimFree answers POST /v1/claims:free {video, sale, request_id, passkey, credential_id, device_bound} with the secret
-// of the pass's link.
+// of the pass's link. deliver can replace the passkey.
 func (s *Handlers) claimFree(w http.ResponseWriter, r *http.Request, in freeRequest) error {
 	const op = "origin/api/shop.claimFree"
 	switch {
-	case in.Passkey == "":
+	case in.Passkey == "" && in.Deliver == "":
 		return fault.At(op, fault.Invalid, "/passkey", "missing; wallets claim on the video's page")
 	case len(in.RequestID) < minRequestID || len(in.RequestID) > maxRequestID:
 		return fault.At(op, fault.Invalid, "/request_id", "want %d to %d random characters", minRequestID, maxRequestID)
@@ -93,7 +94,7 @@ func (s *Handlers) claimFree(w http.ResponseWriter, r *http.Request, in freeRequ
 	}
 
 	secret, err := s.Passes.Claims.ClaimFree(r.Context(),
-		passes.FreeClaim{Sale: ref, To: to.Passkey, Request: in.RequestID, Client: fairshare.Client(r.RemoteAddr).String()})
+		passes.FreeClaim{Sale: ref, To: to, Request: in.RequestID, Client: fairshare.Client(r.RemoteAddr).String()})
 	if err != nil {
 		return err
 	}

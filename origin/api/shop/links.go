@@ -1,6 +1,7 @@
 package shop
 
 import (
+	"cmp"
 	"context"
 	"math"
 	"net/http"
@@ -54,12 +55,13 @@ func (s *Handlers) linkOf(r *http.Request, o passes.Order, sent ...string) claim
 
 type newLinkRequest struct {
 	passes.NewOrder
-	Mail  string    `json:"mail"`
-	Until time.Time `json:"paid_until"`
+	Mail    string    `json:"mail"`
+	Until   time.Time `json:"paid_until"`
+	Deliver string    `json:"deliver"`
 }
 
 // makeClaimLink answers POST /v1/passes/{contract}/claim_links {order_id, name, email, mail, lasts_seconds or
-// paid_until, again}.
+// paid_until, again, deliver}.
 func (s *Handlers) makeClaimLink(w http.ResponseWriter, r *http.Request, contract model.Address, in newLinkRequest) error {
 	if !in.Until.IsZero() {
 		if in.Lasts != 0 || in.Until.After(time.Now().AddDate(99, 0, 0)) {
@@ -82,10 +84,21 @@ func (s *Handlers) makeClaimLink(w http.ResponseWriter, r *http.Request, contrac
 	}
 
 	in.ID = id
+	delivers, err := s.wantsDelivery(contract, "/deliver", in.Deliver)
+	if err != nil {
+		return err
+	}
+	if known, _ := s.Passes.Orders.With(contract, id); delivers && s.checkRecipient(cmp.Or(strings.TrimSpace(in.Email), known.Email, id)) != nil {
+		return fault.At("origin/api/shop.makeClaimLink", fault.Invalid, "/email", "delivery to an account needs the buyer's email address")
+	}
+
 	if in.Again && in.Lasts == 0 && in.PaidUntil.IsZero() {
 		in.PaidUntil = s.Cards.OwedUntil(contract, in.ID)
 	}
 	made, err := s.Passes.Orders.Links(contract, account.CallerOf(r.Context()).Maker(), in.NewOrder)
+	if err == nil && delivers {
+		made, err = s.deliver(contract, made)
+	}
 	if err != nil {
 		return err
 	}

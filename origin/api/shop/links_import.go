@@ -64,6 +64,8 @@ type importAnswer struct {
 	CSV     string        `json:"csv,omitempty"`
 	Warning string        `json:"warning,omitempty"`
 	Emails  *int          `json:"emails,omitempty"` // that are sent, or would be; only with mail
+	// Accounts counts the passes that go to email accounts, or would; only with deliver.
+	Accounts *int `json:"accounts,omitempty"`
 }
 
 func (a *importAnswer) notice(o walletlist.Order, reason string) {
@@ -80,6 +82,11 @@ func (s *Handlers) importClaimLinks(w http.ResponseWriter, r *http.Request, cont
 		if err := s.needMail(); err != nil {
 			return err
 		}
+	}
+
+	delivers, err := s.wantsDelivery(contract, "deliver", r.URL.Query().Get("deliver"))
+	if err != nil {
+		return err
 	}
 
 	raw, err := rest.ReadList(w, r)
@@ -124,8 +131,13 @@ func (s *Handlers) importClaimLinks(w http.ResponseWriter, r *http.Request, cont
 			detail["renewed"] = strconv.Itoa(renewed)
 		}
 	}
+	if delivers { // after the renewals, which are for the passes that buyers had before
+		if made, err = s.deliverListed(contract, &out, matches, made); err != nil {
+			return err
+		}
+	}
 	if in.mail {
-		if err := s.mailListed(&out, matches, made); err != nil {
+		if err := s.mailListed(&out, matches, made, delivers); err != nil {
 			return err
 		}
 		if !in.dryRun {

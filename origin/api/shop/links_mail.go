@@ -87,7 +87,8 @@ func (s *Handlers) mailClaimLink(w http.ResponseWriter, r *http.Request, contrac
 }
 
 // mailListed sends the unused links of an import, and notes the entries that cannot get theirs. made is nil in a dry run.
-func (s *Handlers) mailListed(out *importAnswer, matches []passes.Match, made []passes.Order) error {
+// If the import delivers to accounts, their owners are told too.
+func (s *Handlers) mailListed(out *importAnswer, matches []passes.Match, made []passes.Order, delivers bool) error {
 	// The loop finds these again, but knows the addresses of earlier imports too.
 	out.Notes = slices.DeleteFunc(out.Notes, func(n textfile.Note) bool { return n.Reason == walletlist.NoEmail })
 	var orders []passes.Order
@@ -102,7 +103,7 @@ func (s *Handlers) mailListed(out *importAnswer, matches []passes.Match, made []
 			o.Email = cmp.Or(listed.Email, o.Email)
 		}
 		switch status := s.Mail.StatusOf(o); {
-		case o.State != passes.OrderOpen, status.IsUnderWayOrSent():
+		case o.State != passes.OrderOpen && !(delivers && o.InAccount && canBeMailed(o)), status.IsUnderWayOrSent():
 		case o.Withheld: // noticeKeptTerms has added the note
 		case s.checkRecipient(o.Email) != nil:
 			out.notice(listed.Order, "no email is sent, because it has no address that works")

@@ -32,12 +32,13 @@ type PassVideo struct {
 // collectionBody is a collection as people see it: without its salt, and with the checksum of its address.
 type collectionBody struct {
 	passes.Collection
-	Contract string `json:"contract"`
-	Salt     string `json:"salt,omitempty"` // hides that of the collection
-	Left     int    `json:"left"`
-	Picture  bool   `json:"has_picture"`
-	Recovery string `json:"recovery,omitempty"`
-	Warning  string `json:"warning,omitempty"`
+	Contract   string `json:"contract"`
+	Salt       string `json:"salt,omitempty"` // hides that of the collection
+	Left       int    `json:"left"`
+	Picture    bool   `json:"has_picture"`
+	Recovery   string `json:"recovery,omitempty"`
+	EmailLogin string `json:"email_login,omitempty"`
+	Warning    string `json:"warning,omitempty"`
 
 	Profile *passes.ProfileStatus `json:"profile,omitempty"`
 }
@@ -47,6 +48,9 @@ func (s *Handlers) collectionOf(c passes.Collection) collectionBody {
 		Picture: s.Labels.HasPicture(c.Contract), Profile: c.Profile}
 	if c.RecoveryByMail {
 		out.Recovery = "mail"
+	}
+	if c.EmailLogin {
+		out.EmailLogin = "on"
 	}
 	return out
 }
@@ -76,22 +80,24 @@ func (s *Handlers) listPasses(w http.ResponseWriter, r *http.Request) error {
 		}
 	}
 	newest := func(c collectionBody) string { return fmt.Sprintf("%020d/%s", 1<<62-c.CreatedAt.Unix(), c.Contract) }
-	return rest.ListWith(w, r, "passes", all, newest, map[string]any{"chains": chains})
+	return rest.ListWith(w, r, "passes", all, newest, map[string]any{"chains": chains, "offers_email_login": s.offersEmailLogin()})
 }
 
-// createPasses answers POST /v1/passes {name, symbol, supply, lasts_seconds, chain, recovery}, with the fields of a profile.
+// createPasses answers POST /v1/passes {name, symbol, supply, lasts_seconds, chain, recovery, email_login}, with the
+// fields of a profile.
 func (s *Handlers) createPasses(w http.ResponseWriter, r *http.Request) error {
 	if err := s.whoPays(); err != nil {
 		return err
 	}
 
 	var in struct {
-		Name     string        `json:"name"`
-		Symbol   string        `json:"symbol"`
-		Supply   uint64        `json:"supply"`
-		Lasts    int64         `json:"lasts_seconds"`
-		Chain    model.ChainID `json:"chain"`
-		Recovery string        `json:"recovery"`
+		Name       string        `json:"name"`
+		Symbol     string        `json:"symbol"`
+		Supply     uint64        `json:"supply"`
+		Lasts      int64         `json:"lasts_seconds"`
+		Chain      model.ChainID `json:"chain"`
+		Recovery   string        `json:"recovery"`
+		EmailLogin string        `json:"email_login"`
 		profileFields
 	}
 	if err := rest.ReadJSON(w, r, &in); err != nil {
@@ -101,6 +107,11 @@ func (s *Handlers) createPasses(w http.ResponseWriter, r *http.Request) error {
 	byMail, err := s.recoveryByMail(cmp.Or(in.Recovery, "off"))
 	profile, bad := in.profile()
 	if err = cmp.Or(err, bad); err != nil {
+		return err
+	}
+
+	hasEmailLogin, err := s.emailLoginOf(cmp.Or(in.EmailLogin, "off"))
+	if err != nil {
 		return err
 	}
 
@@ -114,6 +125,9 @@ func (s *Handlers) createPasses(w http.ResponseWriter, r *http.Request) error {
 		Approve: s.profileApproval(r)})
 	if err == nil && byMail {
 		c, err = s.Passes.Collections.SetRecovery(c.Contract, true)
+	}
+	if err == nil && hasEmailLogin {
+		c, err = s.switchEmailLogin(c.Contract, true)
 	}
 	if err != nil {
 		return err

@@ -21,7 +21,19 @@ func (s *Handlers) PublicRoutes() []rest.Route {
 		{Pattern: "POST /v1/claims:resend", Handle: fromViewer(s.offersRecovery, s.resendLinks)},
 		{Pattern: "POST /v1/claims:readRecovery", Handle: fromViewer(s.offersRecovery, s.readRecovery)},
 		{Pattern: "POST /v1/claims:recover", Handle: fromViewer(s.offersRecovery, s.recoverPasses)},
-		// cards_page.go and cards_checkouts.go: for buyers, who have no account, and for Stripe.
+		// accounts.go and accounts_passes.go: for customers who sign in by email. A code or their cookie is the credential.
+		{Pattern: "GET /account", Handle: s.accountPage},
+		{Pattern: "POST /v1/account:sendCode", Handle: fromViewer(s.hasAccounts, s.sendCode)},
+		{Pattern: "POST /v1/account:readLink", Handle: fromViewer(s.hasAccounts, s.readSignInLink)},
+		{Pattern: "POST /v1/account:verify", Handle: fromViewer(s.hasAccounts, s.verifyCode)},
+		{Pattern: "POST /v1/account:read", Handle: fromViewer(s.hasAccounts, s.readAccount)},
+		{Pattern: "POST /v1/account:readPayments", Handle: asCustomer(s, s.readPayments)},
+		{Pattern: "POST /v1/account:signIn", Handle: asCustomer(s, s.signInAtEdge)},
+		{Pattern: "POST /v1/account:signOut", Handle: asCustomer(s, s.signOutDevice)},
+		{Pattern: "POST /v1/account:signOutAll", Handle: asCustomer(s, s.signOutEverywhere)},
+		{Pattern: "POST /v1/account:move", Handle: asCustomer(s, s.moveOut)},
+		{Pattern: "POST /v1/account:recover", Handle: asCustomer(s, s.recoverToAccount)},
+		// cards_page.go and cards_checkouts.go: for buyers, and for Stripe.
 		{Pattern: "GET /buy", Handle: s.ClaimPage}, // the page tells itself apart by its path
 		{Pattern: "POST /v1/checkouts:readSale", Handle: fromViewer(s.sellsByCard, s.readCardSale)},
 		{Pattern: "POST /v1/checkouts", Handle: fromViewer(s.sellsByCard, s.startCheckout)},
@@ -88,6 +100,11 @@ func (s *Handlers) AccountRoutes() []rest.Route {
 			Action: "claimLink.mail", Secret: true},
 		{Pattern: "POST /v1/passes/{contract}:setRecovery", Scope: account.VideosWrite, Handle: s.ownPass(withBody(s.setRecovery)),
 			Action: "passes.setRecovery"},
+		// accounts_team.go
+		{Pattern: "POST /v1/passes/{contract}:setEmailLogin", Scope: account.VideosWrite, Handle: s.ownPass(withBody(s.setEmailLogin)),
+			Action: "passes.setEmailLogin"},
+		{Pattern: "POST /v1/customers/{customer}:signOut", Scope: account.PeopleWrite, Handle: s.signOutCustomer,
+			Action: "customers.signOut"},
 		// stranded.go. Operators need the counts, which name nobody.
 		{Pattern: "GET /v1/site/passkeys", Scope: account.VideosRead, Handle: s.getSitePasskeys},
 		{Pattern: "GET /v1/stranded_orders", Scope: account.SessionsRead, Handle: s.listStranded},

@@ -16,6 +16,7 @@ import (
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/cards"
 	"github.com/streamgate/streamgate/origin/shop/customers"
+	"github.com/streamgate/streamgate/origin/shop/emaillogin"
 	"github.com/streamgate/streamgate/origin/shop/label"
 	"github.com/streamgate/streamgate/origin/shop/mail"
 	"github.com/streamgate/streamgate/origin/shop/moneygrant"
@@ -78,9 +79,10 @@ type Videos interface {
 
 // Handlers answers the shop's routes. api.Config and api.Parts describe the fields that have no comment.
 type Handlers struct {
-	Passes    *passes.Service // nil if the operator pays for no passes
-	Cards     *cards.Service  // nil like Passes
-	Mail      *mail.Outbox    // nil if the operator has set no server
+	Passes    *passes.Service     // nil if the operator pays for no passes
+	Cards     *cards.Service      // nil like Passes
+	Mail      *mail.Outbox        // nil if the operator has set no server
+	Logins    *emaillogin.Service // nil without Passes
 	Labels    *label.Store
 	Customers *customers.Directory
 	Money     *moneygrant.Registry

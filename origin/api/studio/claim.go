@@ -41,7 +41,9 @@ func (p *Pages) ClaimPage(w http.ResponseWriter, r *http.Request) error {
 		return fault.New("origin/api/studio.ClaimPage", fault.NotFound, "this binary was built without the page")
 	}
 	w.Header().Set("Content-Security-Policy", claim.policy)
-	w.Header().Set("Cross-Origin-Opener-Policy", "same-origin-allow-popups")
+	if r.URL.Path != "/account" { // the sign-in window of an embedded player passes through it, and must keep its opener
+		w.Header().Set("Cross-Origin-Opener-Policy", "same-origin-allow-popups")
+	}
 	send(w, r, claim.page, "no-cache")
 	return nil
 }

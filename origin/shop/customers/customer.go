@@ -37,16 +37,17 @@ func NewPass(ref model.TokenRef, name string) *Pass {
 // Holding is a pass that somebody has, had or is owed.
 type Holding struct {
 	*Pass
-	Token   string        `json:"token_id"`
-	State   string        `json:"state"`
-	Reason  string        `json:"reason,omitempty"` // why it has ended
-	Detail  string        `json:"detail,omitempty"`
-	Source  passes.Source `json:"source,omitempty"`
-	Order   string        `json:"order_id,omitempty"`
-	Wallet  model.Wallet  `json:"wallet,omitzero"`
-	Passkey bool          `json:"passkey,omitempty"`
-	Since   time.Time     `json:"since,omitzero"`
-	EndsAt  time.Time     `json:"ends_at,omitzero"`
+	Token     string        `json:"token_id"`
+	State     string        `json:"state"`
+	Reason    string        `json:"reason,omitempty"` // why it has ended
+	Detail    string        `json:"detail,omitempty"`
+	Source    passes.Source `json:"source,omitempty"`
+	Order     string        `json:"order_id,omitempty"`
+	Wallet    model.Wallet  `json:"wallet,omitzero"`
+	Passkey   bool          `json:"passkey,omitempty"`
+	InAccount bool          `json:"in_account,omitempty"`
+	Since     time.Time     `json:"since,omitzero"`
+	EndsAt    time.Time     `json:"ends_at,omitzero"`
 	// Permanent is true if it is known not to expire.
 	Permanent bool `json:"-"`
 

@@ -143,7 +143,8 @@ func (t tokens) join(pass *Pass, promises []passes.Promise, now time.Time) (all 
 
 func holdingOf(pass *Pass, r *passes.Promise) *Holding {
 	h := &Holding{Pass: pass, Token: r.Token, State: r.State, Reason: r.Reason, Detail: r.Detail, Source: r.Source, Order: r.Order,
-		Wallet: r.Wallet, Passkey: r.Passkey, Since: r.Since, EndsAt: r.PaidUntil, Permanent: r.Permanent, stays: r.Stays}
+		Wallet: r.Wallet, Passkey: r.Passkey, InAccount: r.InAccount,
+		Since: r.Since, EndsAt: r.PaidUntil, Permanent: r.Permanent, stays: r.Stays}
 	if r.Ordered {
 		h.order = r
 	}

@@ -13,6 +13,8 @@ type rank int
 const (
 	teamRank rank = iota
 	recoveredRank
+	customerCodeRank
+	strangerCodeRank
 	buyerRank // the link of a single order
 	againRank
 	listRank
@@ -30,6 +32,9 @@ var rankOf = map[kind]rank{
 	linkKind:      listRank,
 	movedKind:     movedRank,
 	reminderKind:  reminderRank,
+
+	customerCodeKind: customerCodeRank,
+	strangerCodeKind: strangerCodeRank,
 }
 
 func (e entry) rank() rank {
@@ -44,6 +49,8 @@ type dayCount struct {
 	Day   string `json:"day"`
 	All   int    `json:"all"`
 	Again int    `json:"again"` // of againKind
+	// Codes includes customers', so that the end of the strangers' share does not show whether an address is a customer's.
+	Codes int `json:"codes,omitempty"`
 }
 
 func (c *dayCount) add(r rank, messages int) {
@@ -52,6 +59,9 @@ func (c *dayCount) add(r rank, messages int) {
 	}
 	if r == againRank {
 		c.Again += messages
+	}
+	if r == customerCodeRank || r == strangerCodeRank {
+		c.Codes += messages
 	}
 }
 
@@ -64,7 +74,8 @@ func (o *Outbox) today() *dayCount {
 }
 
 // room returns how many more messages of a rank the day's limit allows. Lists leave the last tenth of it as a reserve.
-// Requests for lost links, which anybody can make, take at most half of the limit and leave half of the reserve.
+// Requests for lost links, which anybody can make, take at most half of the limit and leave half of the reserve. So do
+// codes for strangers.
 func (o *Outbox) room(r rank, count dayCount) int {
 	limit := o.cfg.DailyLimit
 	reserve := min((limit+9)/10, limit-1)
@@ -73,8 +84,10 @@ func (o *Outbox) room(r rank, count dayCount) int {
 	switch r {
 	case teamRank, recoveredRank:
 		return math.MaxInt
-	case buyerRank:
+	case buyerRank, customerCodeRank:
 		return max(0, left)
+	case strangerCodeRank:
+		return max(0, min(left-reserve/2, limit-limit/2-count.Codes))
 	case againRank:
 		return max(0, min(left-reserve/2, limit-limit/2-count.Again))
 	}

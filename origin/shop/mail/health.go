@@ -33,6 +33,8 @@ type Health struct {
 	LastSent  time.Time // when the server last accepted one; zero if never
 	// RefusedBuyers counts the links of single orders that were refused within refusalShown, and not sent since.
 	RefusedBuyers int
+	// LacksCodes is true once today's limit leaves new customers no code to sign in with, if any was asked for.
+	LacksCodes bool
 }
 
 // serverState is the stored part of Health.
@@ -67,6 +69,7 @@ func (o *Outbox) Health() Health {
 	h.RefusedBuyers = len(o.refusedBuyers)
 
 	count := *o.today()
+	h.LacksCodes = count.Codes > 0 && o.cfg.Relay != nil && !o.hasRoomForCode(false)
 	for r := range rank(ranks) {
 		fitting := min(o.waitingByRank[r], o.room(r, count))
 		count.add(r, fitting)

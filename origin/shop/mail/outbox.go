@@ -53,6 +53,10 @@ const (
 	reminderKind  kind = "reminder" // its pass ends soon
 	movedKind     kind = "moved"    // the site has moved, and the order is one of its buyer's stranded ones
 	teamKind      kind = "team"     // a Notice, which has no order
+
+	// Codes have no order either, and no row.
+	customerCodeKind kind = "customer code"
+	strangerCodeKind kind = "stranger code"
 )
 
 // Status is what became of a message.
@@ -79,6 +83,7 @@ type entry struct {
 	Asked  []time.Time   `json:"asked_at,omitempty"` // by the buyer, within a day
 	EndsAt time.Time     `json:"ends_at,omitzero"`   // of the pass that a reminder is about
 	Notice noticeContent `json:"notice,omitzero"`
+	code   Code
 }
 
 // attempts is what a waiting entry remembers of its failures.
@@ -93,12 +98,12 @@ type attempts struct {
 type entryKey struct {
 	kind   kind
 	order  passes.OrderRef
-	notice string // the MessageID of teamKind
+	notice string // the MessageID, if there is no order
 }
 
 func (e entry) key() entryKey {
-	if e.Kind == teamKind {
-		return entryKey{kind: teamKind, notice: e.MessageID}
+	if e.Kind == teamKind || e.Kind.isCode() {
+		return entryKey{kind: e.Kind, notice: e.MessageID}
 	}
 	return entryKey{kind: e.Kind, order: e.Order}
 }
@@ -200,6 +205,11 @@ func (o *Outbox) keep(e entry) {
 		delete(o.waiting, key)
 	}
 
+	if e.Kind.isCode() && e.State != Waiting {
+		delete(o.entries, key)
+		return
+	}
+
 	o.entries[key] = e
 	if e.Kind == teamKind {
 		o.notices[key] = true
@@ -236,7 +246,9 @@ func (o *Outbox) write(entries []entry) error {
 	const op = "origin/shop/mail.store"
 	rows := map[string]any{countKey: o.count, serverKey: o.server}
 	for _, e := range entries {
-		rows[string(e.rowKey())] = e
+		if !e.Kind.isCode() {
+			rows[string(e.rowKey())] = e
+		}
 	}
 
 	var keys, values [][]byte

@@ -71,6 +71,22 @@ func (o *Outbox) queueLinks(address string) error {
 	return o.store(e)
 }
 
+// LinksFor returns the orders whose links an address may ask for, the oldest first.
+func (o *Outbox) LinksFor(address string) []passes.Purchase {
+	return o.usable(o.cfg.Buyers.PurchasesOf(address))
+}
+
+// RecoverTo is Recover for an email account whose owner has just shown a code.
+func (o *Outbox) RecoverTo(account passes.Recipient) error {
+	all := o.LinksFor(account.Email)
+	if len(all) == 0 {
+		return fault.New("origin/shop/mail.RecoverTo", fault.Conflict, "no pass needs to move to this account")
+	}
+
+	_, err := o.Recover(o.cfg.Buyers.RecoveryToken(refOf(all[0].Order)), account)
+	return err
+}
+
 // Recover moves the passes of a token to a passkey, and tells their buyer. See passes.Buyers.Recover.
 func (o *Outbox) Recover(token string, to passes.Recipient) ([]passes.Purchase, error) {
 	all, err := o.cfg.Buyers.Recoverable(token)

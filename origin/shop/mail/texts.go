@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/streamgate/streamgate/internal/conf/brand"
 	"github.com/streamgate/streamgate/origin/shop/mail/relay"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
@@ -33,9 +34,25 @@ func (o *Outbox) usable(all []passes.Purchase) []passes.Purchase {
 
 // letter is a message that is being written.
 type letter struct {
+	brand        brand.Brand
 	site, origin string
 	subject      string
 	paragraphs   []string
+}
+
+func (o *Outbox) newLetter() *letter {
+	u, _ := url.Parse(o.cfg.PublicURL) // the configuration was validated
+	b := o.cfg.Brand()
+	return &letter{brand: b, site: cmp.Or(b.Name, u.Hostname()), origin: o.cfg.PublicURL}
+}
+
+// text returns the paragraphs, and the site's signature.
+func (l *letter) text() string {
+	return strings.Join(l.paragraphs, "\n\n") + "\n\n" + strings.TrimSpace(l.site+"\n"+l.brand.Contact) + "\n"
+}
+
+func (l *letter) message(e entry, to string, now time.Time) relay.Message {
+	return relay.Message{ID: e.MessageID, Date: now, FromName: l.brand.Name, To: to, ReplyTo: l.brand.Contact, Subject: l.subject, Text: l.text()}
 }
 
 func (l *letter) add(format string, args ...any) {
@@ -49,14 +66,15 @@ func (o *Outbox) compose(e entry) (_ relay.Message, obsolete string) {
 	if e.Kind == teamKind {
 		return o.composeNotice(e), ""
 	}
+	if e.Kind.isCode() {
+		return o.composeCode(e)
+	}
 
 	order, found := o.cfg.Buyers.Purchase(e.Order)
 	if !found || order.Email == "" {
 		return relay.Message{}, "the order has no email address"
 	}
-	brand, origin := o.cfg.Brand(), o.cfg.PublicURL
-	u, _ := url.Parse(origin) // the configuration was validated
-	l := &letter{site: cmp.Or(brand.Name, u.Hostname()), origin: origin}
+	l := o.newLetter()
 	l.add("%s,", strings.TrimSpace("Hello "+order.Addressee))
 
 	switch e.Kind {
@@ -70,7 +88,7 @@ func (o *Outbox) compose(e entry) (_ relay.Message, obsolete string) {
 		l.writeLink(order)
 
 	case againKind:
-		all := o.usable(o.cfg.Buyers.PurchasesOf(order.Email))
+		all := o.LinksFor(order.Email)
 		if len(all) == 0 {
 			return relay.Message{}, "no link works"
 		}
@@ -101,9 +119,7 @@ func (o *Outbox) compose(e entry) (_ relay.Message, obsolete string) {
 		l.writeReminder(order, e.EndsAt, o.cfg.Membership(order.Order))
 	}
 
-	l.add("%s", strings.TrimSpace(l.site+"\n"+brand.Contact))
-	return relay.Message{ID: e.MessageID, Date: o.now(), FromName: brand.Name, To: order.Email, ReplyTo: brand.Contact,
-		Subject: l.subject, Text: strings.Join(l.paragraphs, "\n\n") + "\n"}, ""
+	return l.message(e, order.Email, o.now()), ""
 }
 
 func (l *letter) writeLink(p passes.Purchase) {
@@ -120,6 +136,10 @@ func (l *letter) writeLink(p passes.Purchase) {
 	l.add("%s", l.linkOf(p))
 	if isOpen {
 		l.add("Whoever uses the link first gets the pass, so do not forward this email. Keep it: the link leads to your videos later, too.")
+	}
+	if p.InAccount && !isOpen {
+		l.add("The pass is in your account. On any device, sign in with your email address, and we send you a code:\n%s/account", l.origin)
+		return
 	}
 	l.add("If you lose the link or your passkey, go to:\n%s/recover", l.origin)
 }
@@ -138,7 +158,12 @@ func (l *letter) writeLinks(all []passes.Purchase, token string) {
 		l.add("These are your newest %d passes. For the others, contact us.", maxListed)
 	}
 	canRecover := slices.ContainsFunc(all, func(p passes.Purchase) bool { return p.Recoverable })
-	needsCreator := slices.ContainsFunc(all, func(p passes.Purchase) bool { return !p.Recoverable && p.State == passes.OrderClaimed })
+	needsCreator := slices.ContainsFunc(all, func(p passes.Purchase) bool {
+		return !p.Recoverable && !p.InAccount && p.State == passes.OrderClaimed
+	})
+	if slices.ContainsFunc(all, func(p passes.Purchase) bool { return p.InAccount }) {
+		l.add("Passes in your account need no link. Sign in with your email address:\n%s/account", l.origin)
+	}
 	if canRecover {
 		l.add("Have you lost your passkey? This link moves your passes to a new one. It works once, for %.0f minutes:\n%s/recover#%s",
 			passes.RecoveryTime.Minutes(), l.origin, token)
@@ -150,13 +175,18 @@ func (l *letter) writeLinks(all []passes.Purchase, token string) {
 }
 
 func (l *letter) writeNotice(moved []passes.Purchase) {
-	l.subject = "Your passes were moved to a new passkey"
+	place := "a new passkey"
+	if moved[0].InAccount {
+		place = "an email account"
+	}
+
+	l.subject = "Your passes were moved to " + place
 	var names []string
 	for _, p := range moved {
 		names = append(names, "- "+p.PassName)
 	}
-	l.add("On %s, a link that we sent to this address was used to move these passes to a new passkey:",
-		moved[0].RecoveredAt.Format("2 January 2006 at 15:04 UTC"))
+	l.add("On %s, an email that we sent to this address was used to move these passes to %s:",
+		moved[0].RecoveredAt.Format("2 January 2006 at 15:04 UTC"), place)
 	l.add("%s", strings.Join(names, "\n"))
 	l.add("If that was you, there is nothing to do. If not, somebody else can read your email: change its password, and contact us "+
 		"within %d days, so that we can give the passes back.", passes.RecoveryHold/(24*time.Hour))

@@ -51,6 +51,21 @@ func (s Buyers) EraseWallet(w model.Wallet) error {
 	return nil
 }
 
+// AddressesOf returns the email addresses of the orders that a wallet has claimed.
+func (s Buyers) AddressesOf(w model.Wallet) (out []string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+
+	for _, c := range s.collections {
+		for p := range inTurns(s.registry, c.passes) {
+			if p.order != nil && slices.Contains(p.wallets(), w) {
+				out = append(out, p.order.email())
+			}
+		}
+	}
+	return out
+}
+
 // EraseOrder removes the name, the address and the id from an order that no wallet has claimed.
 func (s Buyers) EraseOrder(contract model.Address, token string) error {
 	const op = "origin/shop/passes.EraseOrder"

@@ -1,6 +1,7 @@
 package passes
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math/big"
@@ -34,7 +35,7 @@ type FreeOffer struct {
 // FreeClaim asks for a free pass on a passkey.
 type FreeClaim struct {
 	Sale model.SaleRef
-	To   Credential
+	To   Recipient // a passkey or an email account
 	// Request is a secret of the viewer's page. Only a retry that has it gets the same link again.
 	Request string
 	Client  string // the network address, for its limit
@@ -107,7 +108,7 @@ func (s Claims) ClaimFree(ctx context.Context, f FreeClaim) (secret string, err 
 	}
 
 	// The limits come first, because anybody can cause this call of a provider.
-	wallet := f.To.Key.Account()
+	wallet := f.To.Wallet
 	if err := s.cfg.Limits.Take(wallet, f.Client); err != nil {
 		return "", fault.Wrap(op, err)
 	}
@@ -129,7 +130,7 @@ func (s Claims) checkFree(f FreeClaim) (c *collection, o order, secret string, e
 	if err != nil {
 		return nil, o, "", err
 	}
-	hash := c.derive("free", f.Sale.Contract.String(), f.To.Key.Account().String(), f.Request)
+	hash := c.derive("free", f.Sale.Contract.String(), f.To.Wallet.String(), f.Request)
 	o, known, err := c.orderFor(fmt.Sprintf("free-%x", hash[:8]), map[int64]bool{})
 	switch {
 	case err != nil:
@@ -139,7 +140,7 @@ func (s Claims) checkFree(f FreeClaim) (c *collection, o order, secret string, e
 		err = fault.New("origin/shop/passes", fault.Conflict, "the link of this pass was replaced")
 	default:
 		o.Sale, o.Lasts, o.Generation = one.Contract, one.Lasts, 1
-		err = s.roomForFree(c, one)
+		err = cmp.Or(c.checkDelivery(f.To), s.roomForFree(c, one))
 	}
 	return c, o, secret, err
 }
@@ -152,7 +153,7 @@ func (s Claims) orderFree(f FreeClaim, seen model.Sale) (secret string, err erro
 	if err != nil || secret != "" {
 		return secret, err
 	}
-	wallet := f.To.Key.Account()
+	wallet := f.To.Wallet
 	uncounted, taken := c.freeOrders(o.Sale, wallet)
 	switch {
 	case taken >= seen.PerWallet:
@@ -163,10 +164,11 @@ func (s Claims) orderFree(f FreeClaim, seen model.Sale) (secret string, err erro
 	if err := c.roomForRecords(1); err != nil {
 		return "", err
 	}
-	o.noteCredential(nil, f.To)
+	o.noteCredential(nil, f.To.Passkey)
+	o.noteAccount(f.To)
 	p := &pass{Gift: Gift{Wallet: wallet, Number: o.Number, State: Waiting}, Lasts: o.Lasts, AskedAt: time.Now().UTC()}
-	p.Passkey = f.To.Key
-	if err := s.commit(c, &o, p); err != nil {
+	p.Passkey = f.To.Passkey.Key
+	if err := s.commit(c, c.withAccount(f.To, &o, p)...); err != nil {
 		return "", err
 	}
 	s.freeWaiting[c.Chain]++

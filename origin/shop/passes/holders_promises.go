@@ -16,13 +16,14 @@ type Promise struct {
 	Token  string
 	Wallet model.Wallet // zero until a link is claimed
 	// Stays are the wallets in which the origin has put the pass, oldest first. The last one is Wallet.
-	Stays   []Stay
-	Passkey bool
-	Source  Source
-	State   string
-	Reason  string // why it has Ended: cancelled, link_ended or taken_back
-	Detail  string // why its last transaction waits or failed
-	Since   time.Time
+	Stays     []Stay
+	Passkey   bool
+	InAccount bool // Wallet is an email account, and so also that of a passkey
+	Source    Source
+	State     string
+	Reason    string // why it has Ended: cancelled, link_ended or taken_back
+	Detail    string // why its last transaction waits or failed
+	Since     time.Time
 
 	// These are set if it has an order, unless they were erased.
 	Ordered            bool
@@ -51,6 +52,10 @@ func (s Holders) Promises(contract model.Address) []Promise {
 		if p.order == nil && !p.Wallet.IsZero() && p.isListed() {
 			all = append(all, promiseOf(nil, p, time.Now()))
 		}
+	}
+
+	for i := range all {
+		all[i].InAccount = c.accounts[all[i].Wallet]
 	}
 	return all
 }

@@ -577,6 +577,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/passes/{contract}:setEmailLogin": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Let new passes of a collection go to email accounts, or not
+         * @description The origin holds the keys of these accounts. Passes that are in one stay there, and keep working.
+         */
+        post: operations["setEmailLogin"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/node_invitations": {
         parameters: {
             query?: never;
@@ -845,6 +865,23 @@ export interface paths {
         get: operations["exportCustomers"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/customers/{customer}:signOut": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Sign all devices out of a customer's email account, and stop what plays on them */
+        post: operations["signOutCustomer"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3668,7 +3705,7 @@ export interface paths {
         put?: never;
         /**
          * Start to buy a pass by card
-         * @description The `field` of a 409 says why not: /sale (ended), /supply (sold out), /resale (only passkeys), /pass (the buyer has it), /membership (the buyer is a member) or /replaces (too early for a shorter plan). The answer is 503 if a pass could not be minted today.
+         * @description The `field` of a 409 says why not: /sale (ended), /supply (sold out), /resale (only passkeys), /pass (the buyer has it), /membership (the buyer is a member), /address (the account's address has it elsewhere), /deliver (not for email accounts) or /replaces (too early for a shorter plan). The answer is 503 if a pass could not be minted today.
          */
         post: operations["startCheckout"];
         delete?: never;
@@ -3774,6 +3811,217 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/account": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The page on which customers sign in by email, and see their account
+         * @description 404 if the site has no email accounts.
+         */
+        get: operations["accountPage"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/account:sendCode": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Email a code and a link that sign in
+         * @description The answer is the same for every address, also for one that has had too many emails.
+         */
+        post: operations["sendAccountCode"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/account:readLink": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Read whom an emailed link signs in, without using it */
+        post: operations["readAccountLink"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/account:verify": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Sign this device in with an address and its code, or with a link */
+        post: operations["verifyAccountCode"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/account:read": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Read the account of this device */
+        post: operations["readAccount"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/account:readPayments": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * List the payments for the account's passes
+         * @description It needs the device's cookie.
+         */
+        post: operations["readAccountPayments"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/account:signIn": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Get a signed login for an edge's POST /v1/auth/verify
+         * @description It needs the device's cookie.
+         */
+        post: operations["signInWithAccount"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/account:signOut": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Sign a device out
+         * @description It needs the device's cookie.
+         */
+        post: operations["signOutOfAccount"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/account:signOutAll": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Sign all devices out
+         * @description It needs the device's cookie.
+         */
+        post: operations["signOutOfAccountEverywhere"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/account:move": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Move a pass to a wallet
+         * @description It needs the device's cookie. The `field` of a 403 says what is missing: /code (one of the last ten minutes) or /device (signed in for seven days).
+         */
+        post: operations["moveFromAccount"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/account:recover": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Move the passes of the address that allow recovery from their passkeys to the account
+         * @description It needs the device's cookie. It also needs a code of the last ten minutes.
+         */
+        post: operations["recoverToAccount"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
 }
 export type webhooks = Record<string, never>;
 export interface components {
@@ -3823,6 +4071,11 @@ export interface components {
              * @description Instead of `lasts_seconds`: when the pass ends, however late it is claimed.
              */
             paid_until?: string;
+            /**
+             * @description With email, an unused link is claimed at once, for the account of the buyer's address. A replaced link is not.
+             * @enum {string}
+             */
+            deliver?: "link" | "email";
         };
         CancelClaimLinkRequest: {
             order_id: string;
@@ -3841,6 +4094,10 @@ export interface components {
         SetRecoveryRequest: {
             /** @enum {string} */
             recovery: "mail" | "off";
+        };
+        SetEmailLoginRequest: {
+            /** @enum {string} */
+            email_login: "on" | "off";
         };
         InviteNodeRequest: {
             roles: components["schemas"]["NodeRole"][];
@@ -3963,6 +4220,11 @@ export interface components {
             description?: string;
             owner?: components["schemas"]["Address"];
             royalty_bps?: number;
+            /**
+             * @description Not part of the profile: with on, buyers can keep it in an email account. The default is off.
+             * @enum {string}
+             */
+            email_login?: "on" | "off";
         };
         AdoptPassesRequest: {
             /** @description Give either this or the transaction. It needs a provider whose logs reach back to the deployment. */
@@ -4870,6 +5132,8 @@ export interface components {
             products: components["schemas"]["ListedValue"][];
             /** @description With `mail`, how many emails are sent, or would be. */
             emails?: number;
+            /** @description How many passes go to email accounts, or would. Only with `deliver`. */
+            accounts?: number;
         };
         /** @description A page of orders. */
         ListClaimLinksResponse: {
@@ -5279,6 +5543,8 @@ export interface components {
              * @description Only read for collections that were made here.
              */
             ends_at?: string;
+            /** @description The wallet is an email account, whose passkey the origin holds. */
+            in_account?: boolean;
         };
         /** @description The last time that a customer played a video. */
         CustomerViewing: {
@@ -5310,6 +5576,10 @@ export interface components {
             complete: boolean;
             /** @description Missing on the last page. */
             next_page_token?: string;
+        };
+        /** @description What a sign-out has ended. */
+        SignOutCustomerResponse: {
+            devices: number;
         };
         /** @enum {string} */
         EventType: "access.granted" | "access.denied" | "access.revoked" | "access.restored" | Since<"0.5", "viewing.started"> | "viewing.ended" | Since<"0.3", "viewing.moved"> | Since<"0.4", "viewing.idle"> | Since<"0.4", "viewing.resumed"> | "video.created" | "upload.completed" | "video.ready" | "video.errored" | "video.published" | "video.unpublished" | "video.deleted" | "gate.updated" | Since<"0.4", "live.started"> | Since<"0.4", "live.interrupted"> | Since<"0.4", "live.ended"> | Since<"0.4", "pass.claimed"> | Since<"0.4", "pass.moved"> | Since<"0.4", "pass.taken_back"> | Since<"0.4", "pass.kept"> | Since<"0.5", "pass.failed"> | Since<"0.5", "order.paid"> | Since<"0.5", "order.renewed"> | Since<"0.5", "order.refunded"> | Since<"0.5", "order.disputed"> | Since<"0.5", "order.unfulfilled"> | PinnedSince<"0.6", "check.failing"> | PinnedSince<"0.6", "check.recovered">;
@@ -5984,6 +6254,11 @@ export interface components {
             profile?: components["schemas"]["PassProfile"];
             /** @description What to do about a collection that has reached 80 % of the limit on passes, or on records. */
             warning?: string;
+            /**
+             * @description Missing if new passes cannot go to email accounts.
+             * @enum {string}
+             */
+            email_login?: "on";
         };
         /** @description What wallets and marketplaces read about a collection. */
         PassProfile: {
@@ -6013,6 +6288,8 @@ export interface components {
             chains: number[];
             /** @description Missing on the last page. */
             next_page_token?: string;
+            /** @description Whether `email_login` can be turned on. It needs email, and no rollout that can still be undone. */
+            offers_email_login?: boolean;
         };
         /** @description How many passes are on their way. */
         GivePassesResponse: {
@@ -8109,6 +8386,10 @@ export interface components {
             membership?: components["schemas"]["Membership"];
             /** @description the prices by card and the links that sell an expiring pass again */
             plans?: components["schemas"]["OfferPlan"][];
+            /** @description it can go to an email account */
+            email_login?: boolean;
+            /** @description it is in one */
+            in_account?: boolean;
         };
     };
     responses: {
@@ -9089,6 +9370,8 @@ export interface operations {
                 mail?: boolean;
                 /** @description How long each new pass is valid once it is claimed, unless its row has a `paid_until`. The default is the time of the collection. */
                 lasts_seconds?: number;
+                /** @description With email, each unused link that has an address is claimed at once, for its account. */
+                deliver?: "link" | "email";
             };
             header?: never;
             path: {
@@ -9239,6 +9522,36 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["SetRecoveryRequest"];
+            };
+        };
+        responses: {
+            /** @description A contract with passes. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PassCollection"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    setEmailLogin: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                contract: components["schemas"]["Address"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SetEmailLoginRequest"];
             };
         };
         responses: {
@@ -9731,6 +10044,32 @@ export interface operations {
                 };
                 content: {
                     "text/csv": string;
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    signOutCustomer: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                customer: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description What a sign-out has ended. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SignOutCustomerResponse"];
                 };
             };
             default: components["responses"]["Problem"];
@@ -14860,6 +15199,8 @@ export interface operations {
                     credential_id?: string;
                     /** @description the passkey cannot be synced */
                     device_bound?: boolean;
+                    /** @description `email` for the account of the device's cookie, instead of a wallet or a passkey */
+                    deliver?: string;
                 };
             };
         };
@@ -14899,6 +15240,8 @@ export interface operations {
                     credential_id?: string;
                     /** @description the passkey cannot be synced */
                     device_bound?: boolean;
+                    /** @description `email` for the account of the device's cookie, instead of a wallet or a passkey */
+                    deliver?: string;
                 };
             };
         };
@@ -14945,6 +15288,8 @@ export interface operations {
                         picture?: string;
                         lasts_seconds?: number;
                         passkey_domain?: string;
+                        /** @description it can go to an email account */
+                        email_login?: boolean;
                     };
                 };
             };
@@ -14968,11 +15313,13 @@ export interface operations {
                     /** @description 16 to 128 random characters; a retry with the same ones gets the same link */
                     request_id: string;
                     /** @description a P-256 public key in hex */
-                    passkey: string;
+                    passkey?: string;
                     /** @description the passkey's id in base64url */
                     credential_id?: string;
                     /** @description the passkey cannot be synced */
                     device_bound?: boolean;
+                    /** @description `email` for the account of the device's cookie, instead of a wallet or a passkey */
+                    deliver?: string;
                 };
             };
         };
@@ -15101,6 +15448,8 @@ export interface operations {
                     credential_id?: string;
                     /** @description the passkey cannot be synced */
                     device_bound?: boolean;
+                    /** @description `email` for the account of the device's cookie, instead of a wallet or a passkey */
+                    deliver?: string;
                 };
             };
         };
@@ -15159,6 +15508,8 @@ export interface operations {
                             /** @description this purchase adds no video today */
                             opens_all?: boolean;
                         }[];
+                        /** @description it can go to an email account */
+                        email_login?: boolean;
                     };
                 };
             };
@@ -15190,6 +15541,8 @@ export interface operations {
                     earlier?: string;
                     /** @description the secret of a member's claim link, to change plans or come back. It counts only if the recipient has that pass; without a recipient, its holder gets the new one */
                     replaces?: string;
+                    /** @description `email` for the account of the device's cookie, instead of a wallet or a passkey; `link` for an unused claim link */
+                    deliver?: string;
                 };
             };
         };
@@ -15345,11 +15698,13 @@ export interface operations {
                     /** @description the fragment of the link in the email */
                     token: string;
                     /** @description a P-256 public key in hex */
-                    passkey: string;
+                    passkey?: string;
                     /** @description the passkey's id in base64url */
                     credential_id?: string;
                     /** @description the passkey cannot be synced */
                     device_bound?: boolean;
+                    /** @description `email` for the account of the device's cookie, instead of a wallet or a passkey */
+                    deliver?: string;
                 };
             };
         };
@@ -15370,6 +15725,317 @@ export interface operations {
                         passkey_domain?: string;
                     };
                 };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    accountPage: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The page. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/html": string;
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    sendAccountCode: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    email: string;
+                    /** @description the path of /account, /buy or /claim with which the link continues */
+                    next?: string;
+                };
+            };
+        };
+        responses: {
+            /** @description The request is taken. */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description emails may not arrive now */
+                        delayed?: boolean;
+                    };
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    readAccountLink: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    link: string;
+                };
+            };
+        };
+        responses: {
+            /** @description The address. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        email?: string;
+                    };
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    verifyAccountCode: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    email?: string;
+                    code?: string;
+                    link?: string;
+                };
+            };
+        };
+        responses: {
+            /** @description The answer sets the device's cookie. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        next?: string;
+                    };
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    readAccount: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /** @description also list its passes */
+                    passes?: boolean;
+                };
+            };
+        };
+        responses: {
+            /** @description The account; empty if the device is not signed in. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        email?: string;
+                        wallet?: string;
+                        /** @description when this device may move passes out */
+                        moves_from?: string;
+                        home_url?: string;
+                        devices?: Record<string, unknown>[];
+                        passes?: components["schemas"]["Claim"][];
+                        other_passes?: Record<string, unknown>[];
+                    };
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    readAccountPayments: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": Record<string, unknown>;
+            };
+        };
+        responses: {
+            /** @description Up to 50, the newest first. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        payments?: Record<string, unknown>[];
+                    };
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    signInWithAccount: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /** @description the URL of an edge's page, or with `video` the origin of a site that may show it */
+                    return: string;
+                    video?: string;
+                    /** @description the customer has seen the host */
+                    confirmed?: boolean;
+                };
+            };
+        };
+        responses: {
+            /** @description Without `message`, the customer must confirm `host` first. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        host?: string;
+                        message?: string;
+                        signature?: string;
+                    };
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    signOutOfAccount: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /** @description the default is this one */
+                    device?: string;
+                };
+            };
+        };
+        responses: {
+            /** @description It is signed out. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    signOutOfAccountEverywhere: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": Record<string, unknown>;
+            };
+        };
+        responses: {
+            /** @description They are signed out. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    moveFromAccount: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    contract: string;
+                    token_id: string;
+                    wallet: string;
+                };
+            };
+        };
+        responses: {
+            /** @description The pass has begun to move. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    recoverToAccount: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": Record<string, unknown>;
+            };
+        };
+        responses: {
+            /** @description They have begun to move. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             default: components["responses"]["Problem"];
         };

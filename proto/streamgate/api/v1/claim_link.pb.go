@@ -221,7 +221,9 @@ type CreateClaimLinkRequest struct {
 	// sent for a cancelled order or a replaced link.
 	Mail string `protobuf:"bytes,7,opt,name=mail,proto3" json:"mail,omitempty"`
 	// Instead of `lasts_seconds`: when the pass ends, however late it is claimed.
-	PaidUntil     *timestamppb.Timestamp `protobuf:"bytes,8,opt,name=paid_until,json=paidUntil,proto3" json:"paid_until,omitempty"`
+	PaidUntil *timestamppb.Timestamp `protobuf:"bytes,8,opt,name=paid_until,json=paidUntil,proto3" json:"paid_until,omitempty"`
+	// With email, an unused link is claimed at once, for the account of the buyer's address. A replaced link is not.
+	Deliver       string `protobuf:"bytes,9,opt,name=deliver,proto3" json:"deliver,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -310,6 +312,13 @@ func (x *CreateClaimLinkRequest) GetPaidUntil() *timestamppb.Timestamp {
 		return x.PaidUntil
 	}
 	return nil
+}
+
+func (x *CreateClaimLinkRequest) GetDeliver() string {
+	if x != nil {
+		return x.Deliver
+	}
+	return ""
 }
 
 type MailClaimLinkRequest struct {
@@ -477,6 +486,58 @@ func (x *SetRecoveryRequest) GetRecovery() string {
 	return ""
 }
 
+type SetEmailLoginRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Contract      string                 `protobuf:"bytes,1,opt,name=contract,proto3" json:"contract,omitempty"`
+	EmailLogin    string                 `protobuf:"bytes,2,opt,name=email_login,json=emailLogin,proto3" json:"email_login,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SetEmailLoginRequest) Reset() {
+	*x = SetEmailLoginRequest{}
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SetEmailLoginRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SetEmailLoginRequest) ProtoMessage() {}
+
+func (x *SetEmailLoginRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SetEmailLoginRequest.ProtoReflect.Descriptor instead.
+func (*SetEmailLoginRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{5}
+}
+
+func (x *SetEmailLoginRequest) GetContract() string {
+	if x != nil {
+		return x.Contract
+	}
+	return ""
+}
+
+func (x *SetEmailLoginRequest) GetEmailLogin() string {
+	if x != nil {
+		return x.EmailLogin
+	}
+	return ""
+}
+
 type ImportClaimLinksRequest struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
 	Contract string                 `protobuf:"bytes,1,opt,name=contract,proto3" json:"contract,omitempty"`
@@ -502,14 +563,16 @@ type ImportClaimLinksRequest struct {
 	Mail bool `protobuf:"varint,10,opt,name=mail,proto3" json:"mail,omitempty"`
 	// How long each new pass is valid once it is claimed, unless its row has a `paid_until`. The default is the time of the
 	// collection.
-	LastsSeconds  int64 `protobuf:"varint,11,opt,name=lasts_seconds,json=lastsSeconds,proto3" json:"lasts_seconds,omitempty"`
+	LastsSeconds int64 `protobuf:"varint,11,opt,name=lasts_seconds,json=lastsSeconds,proto3" json:"lasts_seconds,omitempty"`
+	// With email, each unused link that has an address is claimed at once, for its account.
+	Deliver       string `protobuf:"bytes,12,opt,name=deliver,proto3" json:"deliver,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ImportClaimLinksRequest) Reset() {
 	*x = ImportClaimLinksRequest{}
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -521,7 +584,7 @@ func (x *ImportClaimLinksRequest) String() string {
 func (*ImportClaimLinksRequest) ProtoMessage() {}
 
 func (x *ImportClaimLinksRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -534,7 +597,7 @@ func (x *ImportClaimLinksRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ImportClaimLinksRequest.ProtoReflect.Descriptor instead.
 func (*ImportClaimLinksRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{5}
+	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *ImportClaimLinksRequest) GetContract() string {
@@ -614,6 +677,13 @@ func (x *ImportClaimLinksRequest) GetLastsSeconds() int64 {
 	return 0
 }
 
+func (x *ImportClaimLinksRequest) GetDeliver() string {
+	if x != nil {
+		return x.Deliver
+	}
+	return ""
+}
+
 // A person or order of a list.
 type ListedOrder struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
@@ -633,7 +703,7 @@ type ListedOrder struct {
 
 func (x *ListedOrder) Reset() {
 	*x = ListedOrder{}
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[6]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -645,7 +715,7 @@ func (x *ListedOrder) String() string {
 func (*ListedOrder) ProtoMessage() {}
 
 func (x *ListedOrder) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[6]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -658,7 +728,7 @@ func (x *ListedOrder) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListedOrder.ProtoReflect.Descriptor instead.
 func (*ListedOrder) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{6}
+	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *ListedOrder) GetOrderId() string {
@@ -723,7 +793,7 @@ type ListedValue struct {
 
 func (x *ListedValue) Reset() {
 	*x = ListedValue{}
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -735,7 +805,7 @@ func (x *ListedValue) String() string {
 func (*ListedValue) ProtoMessage() {}
 
 func (x *ListedValue) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -748,7 +818,7 @@ func (x *ListedValue) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListedValue.ProtoReflect.Descriptor instead.
 func (*ListedValue) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{7}
+	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *ListedValue) GetValue() string {
@@ -789,14 +859,16 @@ type ImportClaimLinksResponse struct {
 	Statuses []*ListedValue `protobuf:"bytes,7,rep,name=statuses,proto3" json:"statuses,omitempty"`
 	Products []*ListedValue `protobuf:"bytes,8,rep,name=products,proto3" json:"products,omitempty"`
 	// With `mail`, how many emails are sent, or would be.
-	Emails        *int32 `protobuf:"varint,9,opt,name=emails,proto3,oneof" json:"emails,omitempty"`
+	Emails *int32 `protobuf:"varint,9,opt,name=emails,proto3,oneof" json:"emails,omitempty"`
+	// How many passes go to email accounts, or would. Only with `deliver`.
+	Accounts      *int32 `protobuf:"varint,10,opt,name=accounts,proto3,oneof" json:"accounts,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ImportClaimLinksResponse) Reset() {
 	*x = ImportClaimLinksResponse{}
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -808,7 +880,7 @@ func (x *ImportClaimLinksResponse) String() string {
 func (*ImportClaimLinksResponse) ProtoMessage() {}
 
 func (x *ImportClaimLinksResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -821,7 +893,7 @@ func (x *ImportClaimLinksResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ImportClaimLinksResponse.ProtoReflect.Descriptor instead.
 func (*ImportClaimLinksResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{8}
+	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *ImportClaimLinksResponse) GetOrders() []*ListedOrder {
@@ -887,6 +959,13 @@ func (x *ImportClaimLinksResponse) GetEmails() int32 {
 	return 0
 }
 
+func (x *ImportClaimLinksResponse) GetAccounts() int32 {
+	if x != nil && x.Accounts != nil {
+		return *x.Accounts
+	}
+	return 0
+}
+
 type CancelClaimLinkRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Contract      string                 `protobuf:"bytes,1,opt,name=contract,proto3" json:"contract,omitempty"`
@@ -897,7 +976,7 @@ type CancelClaimLinkRequest struct {
 
 func (x *CancelClaimLinkRequest) Reset() {
 	*x = CancelClaimLinkRequest{}
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -909,7 +988,7 @@ func (x *CancelClaimLinkRequest) String() string {
 func (*CancelClaimLinkRequest) ProtoMessage() {}
 
 func (x *CancelClaimLinkRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -922,7 +1001,7 @@ func (x *CancelClaimLinkRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CancelClaimLinkRequest.ProtoReflect.Descriptor instead.
 func (*CancelClaimLinkRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{9}
+	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *CancelClaimLinkRequest) GetContract() string {
@@ -949,7 +1028,7 @@ type ReplaceClaimLinkRequest struct {
 
 func (x *ReplaceClaimLinkRequest) Reset() {
 	*x = ReplaceClaimLinkRequest{}
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[10]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -961,7 +1040,7 @@ func (x *ReplaceClaimLinkRequest) String() string {
 func (*ReplaceClaimLinkRequest) ProtoMessage() {}
 
 func (x *ReplaceClaimLinkRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[10]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -974,7 +1053,7 @@ func (x *ReplaceClaimLinkRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReplaceClaimLinkRequest.ProtoReflect.Descriptor instead.
 func (*ReplaceClaimLinkRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{10}
+	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *ReplaceClaimLinkRequest) GetContract() string {
@@ -1007,7 +1086,7 @@ type ListClaimLinksRequest struct {
 
 func (x *ListClaimLinksRequest) Reset() {
 	*x = ListClaimLinksRequest{}
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[11]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1019,7 +1098,7 @@ func (x *ListClaimLinksRequest) String() string {
 func (*ListClaimLinksRequest) ProtoMessage() {}
 
 func (x *ListClaimLinksRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[11]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1032,7 +1111,7 @@ func (x *ListClaimLinksRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListClaimLinksRequest.ProtoReflect.Descriptor instead.
 func (*ListClaimLinksRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{11}
+	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *ListClaimLinksRequest) GetContract() string {
@@ -1100,7 +1179,7 @@ type ListClaimLinksResponse struct {
 
 func (x *ListClaimLinksResponse) Reset() {
 	*x = ListClaimLinksResponse{}
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[12]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1112,7 +1191,7 @@ func (x *ListClaimLinksResponse) String() string {
 func (*ListClaimLinksResponse) ProtoMessage() {}
 
 func (x *ListClaimLinksResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[12]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1125,7 +1204,7 @@ func (x *ListClaimLinksResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListClaimLinksResponse.ProtoReflect.Descriptor instead.
 func (*ListClaimLinksResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{12}
+	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *ListClaimLinksResponse) GetClaimLinks() []*ClaimLink {
@@ -1198,7 +1277,7 @@ const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\v_mail_stateB\x0e\n" +
 	"\f_mail_detailB\n" +
 	"\n" +
-	"\b_mail_at\"\x98\x02\n" +
+	"\b_mail_at\"\xc4\x02\n" +
 	"\x16CreateClaimLinkRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12\x1f\n" +
@@ -1209,7 +1288,9 @@ const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\x05again\x18\x06 \x01(\bR\x05again\x12\x12\n" +
 	"\x04mail\x18\a \x01(\tR\x04mail\x129\n" +
 	"\n" +
-	"paid_until\x18\b \x01(\v2\x1a.google.protobuf.TimestampR\tpaidUntil\"v\n" +
+	"paid_until\x18\b \x01(\v2\x1a.google.protobuf.TimestampR\tpaidUntil\x12*\n" +
+	"\adeliver\x18\t \x01(\tB\x10\x8a\xe7\x18\f\x12\n" +
+	"link emailR\adeliver\"v\n" +
 	"\x14MailClaimLinkRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12\x1f\n" +
@@ -1223,7 +1304,12 @@ const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12.\n" +
 	"\brecovery\x18\x02 \x01(\tB\x12\xe2A\x01\x02\x8a\xe7\x18\n" +
-	"\x12\bmail offR\brecovery\"\xe1\x02\n" +
+	"\x12\bmail offR\brecovery\"t\n" +
+	"\x14SetEmailLoginRequest\x12)\n" +
+	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aAddressR\bcontract\x121\n" +
+	"\vemail_login\x18\x02 \x01(\tB\x10\xe2A\x01\x02\x8a\xe7\x18\b\x12\x06on offR\n" +
+	"emailLogin\"\x8d\x03\n" +
 	"\x17ImportClaimLinksRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12.\n" +
@@ -1238,7 +1324,9 @@ const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\x05renew\x18\t \x01(\bR\x05renew\x12\x12\n" +
 	"\x04mail\x18\n" +
 	" \x01(\bR\x04mail\x12#\n" +
-	"\rlasts_seconds\x18\v \x01(\x03R\flastsSeconds\"\xa1\x03\n" +
+	"\rlasts_seconds\x18\v \x01(\x03R\flastsSeconds\x12*\n" +
+	"\adeliver\x18\f \x01(\tB\x10\x8a\xe7\x18\f\x12\n" +
+	"link emailR\adeliver\"\xa1\x03\n" +
 	"\vListedOrder\x12\x19\n" +
 	"\border_id\x18\x01 \x01(\tR\aorderId\x12\x17\n" +
 	"\x04name\x18\x02 \x01(\tH\x00R\x04name\x88\x01\x01\x12\x19\n" +
@@ -1257,7 +1345,7 @@ const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\vListedValue\x12\x14\n" +
 	"\x05value\x18\x01 \x01(\tR\x05value\x12\x12\n" +
 	"\x04rows\x18\x02 \x01(\x05R\x04rows\x12\x14\n" +
-	"\x05taken\x18\x03 \x01(\bR\x05taken\"\xa3\x03\n" +
+	"\x05taken\x18\x03 \x01(\bR\x05taken\"\xd1\x03\n" +
 	"\x18ImportClaimLinksResponse\x126\n" +
 	"\x06orders\x18\x01 \x03(\v2\x1e.streamgate.api.v1.ListedOrderR\x06orders\x12\x1a\n" +
 	"\bheadings\x18\x02 \x03(\tR\bheadings\x12\x16\n" +
@@ -1267,11 +1355,14 @@ const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\awarning\x18\x06 \x01(\tH\x01R\awarning\x88\x01\x01\x12:\n" +
 	"\bstatuses\x18\a \x03(\v2\x1e.streamgate.api.v1.ListedValueR\bstatuses\x12:\n" +
 	"\bproducts\x18\b \x03(\v2\x1e.streamgate.api.v1.ListedValueR\bproducts\x12\x1b\n" +
-	"\x06emails\x18\t \x01(\x05H\x02R\x06emails\x88\x01\x01B\x06\n" +
+	"\x06emails\x18\t \x01(\x05H\x02R\x06emails\x88\x01\x01\x12\x1f\n" +
+	"\baccounts\x18\n" +
+	" \x01(\x05H\x03R\baccounts\x88\x01\x01B\x06\n" +
 	"\x04_csvB\n" +
 	"\n" +
 	"\b_warningB\t\n" +
-	"\a_emails\"d\n" +
+	"\a_emailsB\v\n" +
+	"\t_accounts\"d\n" +
 	"\x16CancelClaimLinkRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12\x1f\n" +
@@ -1308,7 +1399,8 @@ const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\x0fMailCountsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\x05R\x05value:\x028\x01B\x12\n" +
-	"\x10_next_page_token2\xc7\t\n" +
+	"\x10_next_page_token2\xd5\n" +
+	"\n" +
 	"\x10ClaimLinkService\x12\x8e\x01\n" +
 	"\x0fCreateClaimLink\x12).streamgate.api.v1.CreateClaimLinkRequest\x1a\x1c.streamgate.api.v1.ClaimLink\"2\x8a\xe7\x18\x02 \x01\x82\xd3\xe4\x93\x02&:\x01*\"!/v1/passes/{contract}/claim_links\x12\xa9\x01\n" +
 	"\x10ImportClaimLinks\x12*.streamgate.api.v1.ImportClaimLinksRequest\x1a+.streamgate.api.v1.ImportClaimLinksResponse\"<\x8a\xe7\x18\x02 \x01\x82\xd3\xe4\x93\x020:\x04file\"(/v1/passes/{contract}/claim_links:import\x12\x95\x01\n" +
@@ -1316,7 +1408,8 @@ const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\x10ReplaceClaimLink\x12*.streamgate.api.v1.ReplaceClaimLinkRequest\x1a\x1c.streamgate.api.v1.ClaimLink\":\x8a\xe7\x18\x02 \x01\x82\xd3\xe4\x93\x02.:\x01*\")/v1/passes/{contract}/claim_links:replace\x12\x92\x01\n" +
 	"\rMailClaimLink\x12'.streamgate.api.v1.MailClaimLinkRequest\x1a\x1c.streamgate.api.v1.ClaimLink\":\x8a\xe7\x18\x05\b\xca\x01 \x01\x82\xd3\xe4\x93\x02+:\x01*\"&/v1/passes/{contract}/claim_links:mail\x12\x86\x01\n" +
 	"\x0eEraseClaimLink\x12(.streamgate.api.v1.EraseClaimLinkRequest\x1a\x16.google.protobuf.Empty\"2\x82\xd3\xe4\x93\x02,:\x01*\"'/v1/passes/{contract}/claim_links:erase\x12\x85\x01\n" +
-	"\vSetRecovery\x12%.streamgate.api.v1.SetRecoveryRequest\x1a!.streamgate.api.v1.PassCollection\",\x82\xd3\xe4\x93\x02&:\x01*\"!/v1/passes/{contract}:setRecovery\x12\x90\x01\n" +
+	"\vSetRecovery\x12%.streamgate.api.v1.SetRecoveryRequest\x1a!.streamgate.api.v1.PassCollection\",\x82\xd3\xe4\x93\x02&:\x01*\"!/v1/passes/{contract}:setRecovery\x12\x8b\x01\n" +
+	"\rSetEmailLogin\x12'.streamgate.api.v1.SetEmailLoginRequest\x1a!.streamgate.api.v1.PassCollection\".\x82\xd3\xe4\x93\x02(:\x01*\"#/v1/passes/{contract}:setEmailLogin\x12\x90\x01\n" +
 	"\x0eListClaimLinks\x12(.streamgate.api.v1.ListClaimLinksRequest\x1a).streamgate.api.v1.ListClaimLinksResponse\")\x82\xd3\xe4\x93\x02#\x12!/v1/passes/{contract}/claim_links\x1a\n" +
 	"\x8a\xe7\x18\x06passesB@Z>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
 
@@ -1332,64 +1425,67 @@ func file_streamgate_api_v1_claim_link_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_claim_link_proto_rawDescData
 }
 
-var file_streamgate_api_v1_claim_link_proto_msgTypes = make([]protoimpl.MessageInfo, 15)
+var file_streamgate_api_v1_claim_link_proto_msgTypes = make([]protoimpl.MessageInfo, 16)
 var file_streamgate_api_v1_claim_link_proto_goTypes = []any{
 	(*ClaimLink)(nil),                // 0: streamgate.api.v1.ClaimLink
 	(*CreateClaimLinkRequest)(nil),   // 1: streamgate.api.v1.CreateClaimLinkRequest
 	(*MailClaimLinkRequest)(nil),     // 2: streamgate.api.v1.MailClaimLinkRequest
 	(*EraseClaimLinkRequest)(nil),    // 3: streamgate.api.v1.EraseClaimLinkRequest
 	(*SetRecoveryRequest)(nil),       // 4: streamgate.api.v1.SetRecoveryRequest
-	(*ImportClaimLinksRequest)(nil),  // 5: streamgate.api.v1.ImportClaimLinksRequest
-	(*ListedOrder)(nil),              // 6: streamgate.api.v1.ListedOrder
-	(*ListedValue)(nil),              // 7: streamgate.api.v1.ListedValue
-	(*ImportClaimLinksResponse)(nil), // 8: streamgate.api.v1.ImportClaimLinksResponse
-	(*CancelClaimLinkRequest)(nil),   // 9: streamgate.api.v1.CancelClaimLinkRequest
-	(*ReplaceClaimLinkRequest)(nil),  // 10: streamgate.api.v1.ReplaceClaimLinkRequest
-	(*ListClaimLinksRequest)(nil),    // 11: streamgate.api.v1.ListClaimLinksRequest
-	(*ListClaimLinksResponse)(nil),   // 12: streamgate.api.v1.ListClaimLinksResponse
-	nil,                              // 13: streamgate.api.v1.ListClaimLinksResponse.CountsEntry
-	nil,                              // 14: streamgate.api.v1.ListClaimLinksResponse.MailCountsEntry
-	(*timestamppb.Timestamp)(nil),    // 15: google.protobuf.Timestamp
-	(*httpbody.HttpBody)(nil),        // 16: google.api.HttpBody
-	(*ReadNote)(nil),                 // 17: streamgate.api.v1.ReadNote
-	(*fieldmaskpb.FieldMask)(nil),    // 18: google.protobuf.FieldMask
-	(*emptypb.Empty)(nil),            // 19: google.protobuf.Empty
-	(*PassCollection)(nil),           // 20: streamgate.api.v1.PassCollection
+	(*SetEmailLoginRequest)(nil),     // 5: streamgate.api.v1.SetEmailLoginRequest
+	(*ImportClaimLinksRequest)(nil),  // 6: streamgate.api.v1.ImportClaimLinksRequest
+	(*ListedOrder)(nil),              // 7: streamgate.api.v1.ListedOrder
+	(*ListedValue)(nil),              // 8: streamgate.api.v1.ListedValue
+	(*ImportClaimLinksResponse)(nil), // 9: streamgate.api.v1.ImportClaimLinksResponse
+	(*CancelClaimLinkRequest)(nil),   // 10: streamgate.api.v1.CancelClaimLinkRequest
+	(*ReplaceClaimLinkRequest)(nil),  // 11: streamgate.api.v1.ReplaceClaimLinkRequest
+	(*ListClaimLinksRequest)(nil),    // 12: streamgate.api.v1.ListClaimLinksRequest
+	(*ListClaimLinksResponse)(nil),   // 13: streamgate.api.v1.ListClaimLinksResponse
+	nil,                              // 14: streamgate.api.v1.ListClaimLinksResponse.CountsEntry
+	nil,                              // 15: streamgate.api.v1.ListClaimLinksResponse.MailCountsEntry
+	(*timestamppb.Timestamp)(nil),    // 16: google.protobuf.Timestamp
+	(*httpbody.HttpBody)(nil),        // 17: google.api.HttpBody
+	(*ReadNote)(nil),                 // 18: streamgate.api.v1.ReadNote
+	(*fieldmaskpb.FieldMask)(nil),    // 19: google.protobuf.FieldMask
+	(*emptypb.Empty)(nil),            // 20: google.protobuf.Empty
+	(*PassCollection)(nil),           // 21: streamgate.api.v1.PassCollection
 }
 var file_streamgate_api_v1_claim_link_proto_depIdxs = []int32{
-	15, // 0: streamgate.api.v1.ClaimLink.created_at:type_name -> google.protobuf.Timestamp
-	15, // 1: streamgate.api.v1.ClaimLink.paid_until:type_name -> google.protobuf.Timestamp
-	15, // 2: streamgate.api.v1.ClaimLink.mail_at:type_name -> google.protobuf.Timestamp
-	15, // 3: streamgate.api.v1.CreateClaimLinkRequest.paid_until:type_name -> google.protobuf.Timestamp
-	16, // 4: streamgate.api.v1.ImportClaimLinksRequest.file:type_name -> google.api.HttpBody
-	15, // 5: streamgate.api.v1.ListedOrder.paid_until:type_name -> google.protobuf.Timestamp
-	15, // 6: streamgate.api.v1.ListedOrder.renewed_until:type_name -> google.protobuf.Timestamp
-	6,  // 7: streamgate.api.v1.ImportClaimLinksResponse.orders:type_name -> streamgate.api.v1.ListedOrder
-	17, // 8: streamgate.api.v1.ImportClaimLinksResponse.notes:type_name -> streamgate.api.v1.ReadNote
-	7,  // 9: streamgate.api.v1.ImportClaimLinksResponse.statuses:type_name -> streamgate.api.v1.ListedValue
-	7,  // 10: streamgate.api.v1.ImportClaimLinksResponse.products:type_name -> streamgate.api.v1.ListedValue
-	18, // 11: streamgate.api.v1.ListClaimLinksRequest.fields:type_name -> google.protobuf.FieldMask
+	16, // 0: streamgate.api.v1.ClaimLink.created_at:type_name -> google.protobuf.Timestamp
+	16, // 1: streamgate.api.v1.ClaimLink.paid_until:type_name -> google.protobuf.Timestamp
+	16, // 2: streamgate.api.v1.ClaimLink.mail_at:type_name -> google.protobuf.Timestamp
+	16, // 3: streamgate.api.v1.CreateClaimLinkRequest.paid_until:type_name -> google.protobuf.Timestamp
+	17, // 4: streamgate.api.v1.ImportClaimLinksRequest.file:type_name -> google.api.HttpBody
+	16, // 5: streamgate.api.v1.ListedOrder.paid_until:type_name -> google.protobuf.Timestamp
+	16, // 6: streamgate.api.v1.ListedOrder.renewed_until:type_name -> google.protobuf.Timestamp
+	7,  // 7: streamgate.api.v1.ImportClaimLinksResponse.orders:type_name -> streamgate.api.v1.ListedOrder
+	18, // 8: streamgate.api.v1.ImportClaimLinksResponse.notes:type_name -> streamgate.api.v1.ReadNote
+	8,  // 9: streamgate.api.v1.ImportClaimLinksResponse.statuses:type_name -> streamgate.api.v1.ListedValue
+	8,  // 10: streamgate.api.v1.ImportClaimLinksResponse.products:type_name -> streamgate.api.v1.ListedValue
+	19, // 11: streamgate.api.v1.ListClaimLinksRequest.fields:type_name -> google.protobuf.FieldMask
 	0,  // 12: streamgate.api.v1.ListClaimLinksResponse.claim_links:type_name -> streamgate.api.v1.ClaimLink
-	13, // 13: streamgate.api.v1.ListClaimLinksResponse.counts:type_name -> streamgate.api.v1.ListClaimLinksResponse.CountsEntry
-	14, // 14: streamgate.api.v1.ListClaimLinksResponse.mail_counts:type_name -> streamgate.api.v1.ListClaimLinksResponse.MailCountsEntry
+	14, // 13: streamgate.api.v1.ListClaimLinksResponse.counts:type_name -> streamgate.api.v1.ListClaimLinksResponse.CountsEntry
+	15, // 14: streamgate.api.v1.ListClaimLinksResponse.mail_counts:type_name -> streamgate.api.v1.ListClaimLinksResponse.MailCountsEntry
 	1,  // 15: streamgate.api.v1.ClaimLinkService.CreateClaimLink:input_type -> streamgate.api.v1.CreateClaimLinkRequest
-	5,  // 16: streamgate.api.v1.ClaimLinkService.ImportClaimLinks:input_type -> streamgate.api.v1.ImportClaimLinksRequest
-	9,  // 17: streamgate.api.v1.ClaimLinkService.CancelClaimLink:input_type -> streamgate.api.v1.CancelClaimLinkRequest
-	10, // 18: streamgate.api.v1.ClaimLinkService.ReplaceClaimLink:input_type -> streamgate.api.v1.ReplaceClaimLinkRequest
+	6,  // 16: streamgate.api.v1.ClaimLinkService.ImportClaimLinks:input_type -> streamgate.api.v1.ImportClaimLinksRequest
+	10, // 17: streamgate.api.v1.ClaimLinkService.CancelClaimLink:input_type -> streamgate.api.v1.CancelClaimLinkRequest
+	11, // 18: streamgate.api.v1.ClaimLinkService.ReplaceClaimLink:input_type -> streamgate.api.v1.ReplaceClaimLinkRequest
 	2,  // 19: streamgate.api.v1.ClaimLinkService.MailClaimLink:input_type -> streamgate.api.v1.MailClaimLinkRequest
 	3,  // 20: streamgate.api.v1.ClaimLinkService.EraseClaimLink:input_type -> streamgate.api.v1.EraseClaimLinkRequest
 	4,  // 21: streamgate.api.v1.ClaimLinkService.SetRecovery:input_type -> streamgate.api.v1.SetRecoveryRequest
-	11, // 22: streamgate.api.v1.ClaimLinkService.ListClaimLinks:input_type -> streamgate.api.v1.ListClaimLinksRequest
-	0,  // 23: streamgate.api.v1.ClaimLinkService.CreateClaimLink:output_type -> streamgate.api.v1.ClaimLink
-	8,  // 24: streamgate.api.v1.ClaimLinkService.ImportClaimLinks:output_type -> streamgate.api.v1.ImportClaimLinksResponse
-	0,  // 25: streamgate.api.v1.ClaimLinkService.CancelClaimLink:output_type -> streamgate.api.v1.ClaimLink
-	0,  // 26: streamgate.api.v1.ClaimLinkService.ReplaceClaimLink:output_type -> streamgate.api.v1.ClaimLink
-	0,  // 27: streamgate.api.v1.ClaimLinkService.MailClaimLink:output_type -> streamgate.api.v1.ClaimLink
-	19, // 28: streamgate.api.v1.ClaimLinkService.EraseClaimLink:output_type -> google.protobuf.Empty
-	20, // 29: streamgate.api.v1.ClaimLinkService.SetRecovery:output_type -> streamgate.api.v1.PassCollection
-	12, // 30: streamgate.api.v1.ClaimLinkService.ListClaimLinks:output_type -> streamgate.api.v1.ListClaimLinksResponse
-	23, // [23:31] is the sub-list for method output_type
-	15, // [15:23] is the sub-list for method input_type
+	5,  // 22: streamgate.api.v1.ClaimLinkService.SetEmailLogin:input_type -> streamgate.api.v1.SetEmailLoginRequest
+	12, // 23: streamgate.api.v1.ClaimLinkService.ListClaimLinks:input_type -> streamgate.api.v1.ListClaimLinksRequest
+	0,  // 24: streamgate.api.v1.ClaimLinkService.CreateClaimLink:output_type -> streamgate.api.v1.ClaimLink
+	9,  // 25: streamgate.api.v1.ClaimLinkService.ImportClaimLinks:output_type -> streamgate.api.v1.ImportClaimLinksResponse
+	0,  // 26: streamgate.api.v1.ClaimLinkService.CancelClaimLink:output_type -> streamgate.api.v1.ClaimLink
+	0,  // 27: streamgate.api.v1.ClaimLinkService.ReplaceClaimLink:output_type -> streamgate.api.v1.ClaimLink
+	0,  // 28: streamgate.api.v1.ClaimLinkService.MailClaimLink:output_type -> streamgate.api.v1.ClaimLink
+	20, // 29: streamgate.api.v1.ClaimLinkService.EraseClaimLink:output_type -> google.protobuf.Empty
+	21, // 30: streamgate.api.v1.ClaimLinkService.SetRecovery:output_type -> streamgate.api.v1.PassCollection
+	21, // 31: streamgate.api.v1.ClaimLinkService.SetEmailLogin:output_type -> streamgate.api.v1.PassCollection
+	13, // 32: streamgate.api.v1.ClaimLinkService.ListClaimLinks:output_type -> streamgate.api.v1.ListClaimLinksResponse
+	24, // [24:33] is the sub-list for method output_type
+	15, // [15:24] is the sub-list for method input_type
 	15, // [15:15] is the sub-list for extension type_name
 	15, // [15:15] is the sub-list for extension extendee
 	0,  // [0:15] is the sub-list for field type_name
@@ -1404,16 +1500,16 @@ func file_streamgate_api_v1_claim_link_proto_init() {
 	file_streamgate_api_v1_options_proto_init()
 	file_streamgate_api_v1_pass_proto_init()
 	file_streamgate_api_v1_claim_link_proto_msgTypes[0].OneofWrappers = []any{}
-	file_streamgate_api_v1_claim_link_proto_msgTypes[6].OneofWrappers = []any{}
-	file_streamgate_api_v1_claim_link_proto_msgTypes[8].OneofWrappers = []any{}
-	file_streamgate_api_v1_claim_link_proto_msgTypes[12].OneofWrappers = []any{}
+	file_streamgate_api_v1_claim_link_proto_msgTypes[7].OneofWrappers = []any{}
+	file_streamgate_api_v1_claim_link_proto_msgTypes[9].OneofWrappers = []any{}
+	file_streamgate_api_v1_claim_link_proto_msgTypes[13].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_claim_link_proto_rawDesc), len(file_streamgate_api_v1_claim_link_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   15,
+			NumMessages:   16,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -189,7 +189,9 @@ type CustomerPass struct {
 	// When it was ordered or given.
 	Since *timestamppb.Timestamp `protobuf:"bytes,12,opt,name=since,proto3,oneof" json:"since,omitempty"`
 	// Only read for collections that were made here.
-	EndsAt        *timestamppb.Timestamp `protobuf:"bytes,13,opt,name=ends_at,json=endsAt,proto3,oneof" json:"ends_at,omitempty"`
+	EndsAt *timestamppb.Timestamp `protobuf:"bytes,13,opt,name=ends_at,json=endsAt,proto3,oneof" json:"ends_at,omitempty"`
+	// The wallet is an email account, whose passkey the origin holds.
+	InAccount     *bool `protobuf:"varint,14,opt,name=in_account,json=inAccount,proto3,oneof" json:"in_account,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -313,6 +315,13 @@ func (x *CustomerPass) GetEndsAt() *timestamppb.Timestamp {
 		return x.EndsAt
 	}
 	return nil
+}
+
+func (x *CustomerPass) GetInAccount() bool {
+	if x != nil && x.InAccount != nil {
+		return *x.InAccount
+	}
+	return false
 }
 
 // The last time that a customer played a video.
@@ -711,6 +720,95 @@ func (x *ExportCustomersRequest) GetPartial() bool {
 	return false
 }
 
+type SignOutCustomerRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Customer      string                 `protobuf:"bytes,1,opt,name=customer,proto3" json:"customer,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SignOutCustomerRequest) Reset() {
+	*x = SignOutCustomerRequest{}
+	mi := &file_streamgate_api_v1_customer_proto_msgTypes[7]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SignOutCustomerRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SignOutCustomerRequest) ProtoMessage() {}
+
+func (x *SignOutCustomerRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_customer_proto_msgTypes[7]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SignOutCustomerRequest.ProtoReflect.Descriptor instead.
+func (*SignOutCustomerRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_customer_proto_rawDescGZIP(), []int{7}
+}
+
+func (x *SignOutCustomerRequest) GetCustomer() string {
+	if x != nil {
+		return x.Customer
+	}
+	return ""
+}
+
+// What a sign-out has ended.
+type SignOutCustomerResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Devices       int32                  `protobuf:"varint,1,opt,name=devices,proto3" json:"devices,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SignOutCustomerResponse) Reset() {
+	*x = SignOutCustomerResponse{}
+	mi := &file_streamgate_api_v1_customer_proto_msgTypes[8]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SignOutCustomerResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SignOutCustomerResponse) ProtoMessage() {}
+
+func (x *SignOutCustomerResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_customer_proto_msgTypes[8]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SignOutCustomerResponse.ProtoReflect.Descriptor instead.
+func (*SignOutCustomerResponse) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_customer_proto_rawDescGZIP(), []int{8}
+}
+
+func (x *SignOutCustomerResponse) GetDevices() int32 {
+	if x != nil {
+		return x.Devices
+	}
+	return 0
+}
+
 // How many customers a pass has in each state.
 type ListCustomersResponse_PassCount struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -724,7 +822,7 @@ type ListCustomersResponse_PassCount struct {
 
 func (x *ListCustomersResponse_PassCount) Reset() {
 	*x = ListCustomersResponse_PassCount{}
-	mi := &file_streamgate_api_v1_customer_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_customer_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -736,7 +834,7 @@ func (x *ListCustomersResponse_PassCount) String() string {
 func (*ListCustomersResponse_PassCount) ProtoMessage() {}
 
 func (x *ListCustomersResponse_PassCount) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_customer_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_customer_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -808,7 +906,7 @@ const file_streamgate_api_v1_customer_proto_rawDesc = "" +
 	"\x06_sinceB\n" +
 	"\n" +
 	"\b_ends_atB\x0f\n" +
-	"\r_last_viewing\"\xa5\x05\n" +
+	"\r_last_viewing\"\xd8\x05\n" +
 	"\fCustomerPass\x12\x14\n" +
 	"\x05chain\x18\x01 \x01(\x04R\x05chain\x12)\n" +
 	"\bcontract\x18\x02 \x01(\tB\r\x8a\xe7\x18\t\n" +
@@ -826,7 +924,9 @@ const file_streamgate_api_v1_customer_proto_rawDesc = "" +
 	"\aAddressH\x05R\x06wallet\x88\x01\x01\x12\x1d\n" +
 	"\apasskey\x18\v \x01(\bH\x06R\apasskey\x88\x01\x01\x125\n" +
 	"\x05since\x18\f \x01(\v2\x1a.google.protobuf.TimestampH\aR\x05since\x88\x01\x01\x128\n" +
-	"\aends_at\x18\r \x01(\v2\x1a.google.protobuf.TimestampH\bR\x06endsAt\x88\x01\x01B\f\n" +
+	"\aends_at\x18\r \x01(\v2\x1a.google.protobuf.TimestampH\bR\x06endsAt\x88\x01\x01\x12\"\n" +
+	"\n" +
+	"in_account\x18\x0e \x01(\bH\tR\tinAccount\x88\x01\x01B\f\n" +
 	"\n" +
 	"_pass_nameB\t\n" +
 	"\a_reasonB\t\n" +
@@ -838,7 +938,8 @@ const file_streamgate_api_v1_customer_proto_rawDesc = "" +
 	"\b_passkeyB\b\n" +
 	"\x06_sinceB\n" +
 	"\n" +
-	"\b_ends_at\"|\n" +
+	"\b_ends_atB\r\n" +
+	"\v_in_account\"|\n" +
 	"\x0fCustomerViewing\x12\x14\n" +
 	"\x05video\x18\x01 \x01(\tR\x05video\x12\x19\n" +
 	"\x05title\x18\x02 \x01(\tH\x00R\x05title\x88\x01\x01\x12.\n" +
@@ -894,11 +995,16 @@ const file_streamgate_api_v1_customer_proto_rawDesc = "" +
 	"\rCustomerStateR\x05state\x12&\n" +
 	"\awatched\x18\x04 \x01(\tB\f\x8a\xe7\x18\b\x12\x06yes noR\awatched\x12+\n" +
 	"\x05order\x18\x05 \x01(\tB\x15\x8a\xe7\x18\x11\x12\x0fname recent endR\x05order\x12\x18\n" +
-	"\apartial\x18\x06 \x01(\bR\apartial2\xff\x02\n" +
+	"\apartial\x18\x06 \x01(\bR\apartial\"4\n" +
+	"\x16SignOutCustomerRequest\x12\x1a\n" +
+	"\bcustomer\x18\x01 \x01(\tR\bcustomer\"3\n" +
+	"\x17SignOutCustomerResponse\x12\x18\n" +
+	"\adevices\x18\x01 \x01(\x05R\adevices2\x94\x04\n" +
 	"\x0fCustomerService\x12y\n" +
 	"\rListCustomers\x12'.streamgate.api.v1.ListCustomersRequest\x1a(.streamgate.api.v1.ListCustomersResponse\"\x15\x82\xd3\xe4\x93\x02\x0f\x12\r/v1/customers\x12s\n" +
 	"\vGetCustomer\x12%.streamgate.api.v1.GetCustomerRequest\x1a\x1b.streamgate.api.v1.Customer\" \x82\xd3\xe4\x93\x02\x1a\x12\x18/v1/customers/{customer}\x12p\n" +
-	"\x0fExportCustomers\x12).streamgate.api.v1.ExportCustomersRequest\x1a\x14.google.api.HttpBody\"\x1c\x82\xd3\xe4\x93\x02\x16\x12\x14/v1/customers:export\x1a\n" +
+	"\x0fExportCustomers\x12).streamgate.api.v1.ExportCustomersRequest\x1a\x14.google.api.HttpBody\"\x1c\x82\xd3\xe4\x93\x02\x16\x12\x14/v1/customers:export\x12\x92\x01\n" +
+	"\x0fSignOutCustomer\x12).streamgate.api.v1.SignOutCustomerRequest\x1a*.streamgate.api.v1.SignOutCustomerResponse\"(\x82\xd3\xe4\x93\x02\"\" /v1/customers/{customer}:signOut\x1a\n" +
 	"\x8a\xe7\x18\x06passesB\x8f\x01\x8a\xe7\x18K\n" +
 	"\rCustomerState\x1a:\x128held arriving failed unclaimed taking_back expired endedZ>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
 
@@ -914,7 +1020,7 @@ func file_streamgate_api_v1_customer_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_customer_proto_rawDescData
 }
 
-var file_streamgate_api_v1_customer_proto_msgTypes = make([]protoimpl.MessageInfo, 10)
+var file_streamgate_api_v1_customer_proto_msgTypes = make([]protoimpl.MessageInfo, 12)
 var file_streamgate_api_v1_customer_proto_goTypes = []any{
 	(*Customer)(nil),                        // 0: streamgate.api.v1.Customer
 	(*CustomerPass)(nil),                    // 1: streamgate.api.v1.CustomerPass
@@ -923,36 +1029,40 @@ var file_streamgate_api_v1_customer_proto_goTypes = []any{
 	(*ListCustomersResponse)(nil),           // 4: streamgate.api.v1.ListCustomersResponse
 	(*GetCustomerRequest)(nil),              // 5: streamgate.api.v1.GetCustomerRequest
 	(*ExportCustomersRequest)(nil),          // 6: streamgate.api.v1.ExportCustomersRequest
-	(*ListCustomersResponse_PassCount)(nil), // 7: streamgate.api.v1.ListCustomersResponse.PassCount
-	nil,                                     // 8: streamgate.api.v1.ListCustomersResponse.CountsEntry
-	nil,                                     // 9: streamgate.api.v1.ListCustomersResponse.PassCount.CountsEntry
-	(*timestamppb.Timestamp)(nil),           // 10: google.protobuf.Timestamp
-	(*fieldmaskpb.FieldMask)(nil),           // 11: google.protobuf.FieldMask
-	(*httpbody.HttpBody)(nil),               // 12: google.api.HttpBody
+	(*SignOutCustomerRequest)(nil),          // 7: streamgate.api.v1.SignOutCustomerRequest
+	(*SignOutCustomerResponse)(nil),         // 8: streamgate.api.v1.SignOutCustomerResponse
+	(*ListCustomersResponse_PassCount)(nil), // 9: streamgate.api.v1.ListCustomersResponse.PassCount
+	nil,                                     // 10: streamgate.api.v1.ListCustomersResponse.CountsEntry
+	nil,                                     // 11: streamgate.api.v1.ListCustomersResponse.PassCount.CountsEntry
+	(*timestamppb.Timestamp)(nil),           // 12: google.protobuf.Timestamp
+	(*fieldmaskpb.FieldMask)(nil),           // 13: google.protobuf.FieldMask
+	(*httpbody.HttpBody)(nil),               // 14: google.api.HttpBody
 }
 var file_streamgate_api_v1_customer_proto_depIdxs = []int32{
-	10, // 0: streamgate.api.v1.Customer.since:type_name -> google.protobuf.Timestamp
-	10, // 1: streamgate.api.v1.Customer.ends_at:type_name -> google.protobuf.Timestamp
+	12, // 0: streamgate.api.v1.Customer.since:type_name -> google.protobuf.Timestamp
+	12, // 1: streamgate.api.v1.Customer.ends_at:type_name -> google.protobuf.Timestamp
 	2,  // 2: streamgate.api.v1.Customer.last_viewing:type_name -> streamgate.api.v1.CustomerViewing
 	1,  // 3: streamgate.api.v1.Customer.passes:type_name -> streamgate.api.v1.CustomerPass
 	2,  // 4: streamgate.api.v1.Customer.viewings:type_name -> streamgate.api.v1.CustomerViewing
-	10, // 5: streamgate.api.v1.CustomerPass.since:type_name -> google.protobuf.Timestamp
-	10, // 6: streamgate.api.v1.CustomerPass.ends_at:type_name -> google.protobuf.Timestamp
-	10, // 7: streamgate.api.v1.CustomerViewing.time:type_name -> google.protobuf.Timestamp
-	11, // 8: streamgate.api.v1.ListCustomersRequest.fields:type_name -> google.protobuf.FieldMask
+	12, // 5: streamgate.api.v1.CustomerPass.since:type_name -> google.protobuf.Timestamp
+	12, // 6: streamgate.api.v1.CustomerPass.ends_at:type_name -> google.protobuf.Timestamp
+	12, // 7: streamgate.api.v1.CustomerViewing.time:type_name -> google.protobuf.Timestamp
+	13, // 8: streamgate.api.v1.ListCustomersRequest.fields:type_name -> google.protobuf.FieldMask
 	0,  // 9: streamgate.api.v1.ListCustomersResponse.customers:type_name -> streamgate.api.v1.Customer
-	8,  // 10: streamgate.api.v1.ListCustomersResponse.counts:type_name -> streamgate.api.v1.ListCustomersResponse.CountsEntry
-	7,  // 11: streamgate.api.v1.ListCustomersResponse.passes:type_name -> streamgate.api.v1.ListCustomersResponse.PassCount
-	11, // 12: streamgate.api.v1.GetCustomerRequest.fields:type_name -> google.protobuf.FieldMask
-	9,  // 13: streamgate.api.v1.ListCustomersResponse.PassCount.counts:type_name -> streamgate.api.v1.ListCustomersResponse.PassCount.CountsEntry
+	10, // 10: streamgate.api.v1.ListCustomersResponse.counts:type_name -> streamgate.api.v1.ListCustomersResponse.CountsEntry
+	9,  // 11: streamgate.api.v1.ListCustomersResponse.passes:type_name -> streamgate.api.v1.ListCustomersResponse.PassCount
+	13, // 12: streamgate.api.v1.GetCustomerRequest.fields:type_name -> google.protobuf.FieldMask
+	11, // 13: streamgate.api.v1.ListCustomersResponse.PassCount.counts:type_name -> streamgate.api.v1.ListCustomersResponse.PassCount.CountsEntry
 	3,  // 14: streamgate.api.v1.CustomerService.ListCustomers:input_type -> streamgate.api.v1.ListCustomersRequest
 	5,  // 15: streamgate.api.v1.CustomerService.GetCustomer:input_type -> streamgate.api.v1.GetCustomerRequest
 	6,  // 16: streamgate.api.v1.CustomerService.ExportCustomers:input_type -> streamgate.api.v1.ExportCustomersRequest
-	4,  // 17: streamgate.api.v1.CustomerService.ListCustomers:output_type -> streamgate.api.v1.ListCustomersResponse
-	0,  // 18: streamgate.api.v1.CustomerService.GetCustomer:output_type -> streamgate.api.v1.Customer
-	12, // 19: streamgate.api.v1.CustomerService.ExportCustomers:output_type -> google.api.HttpBody
-	17, // [17:20] is the sub-list for method output_type
-	14, // [14:17] is the sub-list for method input_type
+	7,  // 17: streamgate.api.v1.CustomerService.SignOutCustomer:input_type -> streamgate.api.v1.SignOutCustomerRequest
+	4,  // 18: streamgate.api.v1.CustomerService.ListCustomers:output_type -> streamgate.api.v1.ListCustomersResponse
+	0,  // 19: streamgate.api.v1.CustomerService.GetCustomer:output_type -> streamgate.api.v1.Customer
+	14, // 20: streamgate.api.v1.CustomerService.ExportCustomers:output_type -> google.api.HttpBody
+	8,  // 21: streamgate.api.v1.CustomerService.SignOutCustomer:output_type -> streamgate.api.v1.SignOutCustomerResponse
+	18, // [18:22] is the sub-list for method output_type
+	14, // [14:18] is the sub-list for method input_type
 	14, // [14:14] is the sub-list for extension type_name
 	14, // [14:14] is the sub-list for extension extendee
 	0,  // [0:14] is the sub-list for field type_name
@@ -968,14 +1078,14 @@ func file_streamgate_api_v1_customer_proto_init() {
 	file_streamgate_api_v1_customer_proto_msgTypes[1].OneofWrappers = []any{}
 	file_streamgate_api_v1_customer_proto_msgTypes[2].OneofWrappers = []any{}
 	file_streamgate_api_v1_customer_proto_msgTypes[4].OneofWrappers = []any{}
-	file_streamgate_api_v1_customer_proto_msgTypes[7].OneofWrappers = []any{}
+	file_streamgate_api_v1_customer_proto_msgTypes[9].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_customer_proto_rawDesc), len(file_streamgate_api_v1_customer_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   10,
+			NumMessages:   12,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -54,7 +54,9 @@ type PassCollection struct {
 	// Missing for a collection from before release 0.5.
 	Profile *PassProfile `protobuf:"bytes,16,opt,name=profile,proto3,oneof" json:"profile,omitempty"`
 	// What to do about a collection that has reached 80 % of the limit on passes, or on records.
-	Warning       *string `protobuf:"bytes,17,opt,name=warning,proto3,oneof" json:"warning,omitempty"`
+	Warning *string `protobuf:"bytes,17,opt,name=warning,proto3,oneof" json:"warning,omitempty"`
+	// Missing if new passes cannot go to email accounts.
+	EmailLogin    *string `protobuf:"bytes,18,opt,name=email_login,json=emailLogin,proto3,oneof" json:"email_login,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -204,6 +206,13 @@ func (x *PassCollection) GetProfile() *PassProfile {
 func (x *PassCollection) GetWarning() string {
 	if x != nil && x.Warning != nil {
 		return *x.Warning
+	}
+	return ""
+}
+
+func (x *PassCollection) GetEmailLogin() string {
+	if x != nil && x.EmailLogin != nil {
+		return *x.EmailLogin
 	}
 	return ""
 }
@@ -488,8 +497,10 @@ type ListPassesResponse struct {
 	Chains []uint64 `protobuf:"varint,2,rep,packed,name=chains,proto3" json:"chains,omitempty"`
 	// Missing on the last page.
 	NextPageToken *string `protobuf:"bytes,3,opt,name=next_page_token,json=nextPageToken,proto3,oneof" json:"next_page_token,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	// Whether `email_login` can be turned on. It needs email, and no rollout that can still be undone.
+	OffersEmailLogin *bool `protobuf:"varint,4,opt,name=offers_email_login,json=offersEmailLogin,proto3,oneof" json:"offers_email_login,omitempty"`
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *ListPassesResponse) Reset() {
@@ -543,6 +554,13 @@ func (x *ListPassesResponse) GetNextPageToken() string {
 	return ""
 }
 
+func (x *ListPassesResponse) GetOffersEmailLogin() bool {
+	if x != nil && x.OffersEmailLogin != nil {
+		return *x.OffersEmailLogin
+	}
+	return false
+}
+
 type CreatePassesRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Name  string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
@@ -557,9 +575,11 @@ type CreatePassesRequest struct {
 	// With mail, buyers can move their passes to a new passkey by email. The default is off.
 	Recovery string `protobuf:"bytes,6,opt,name=recovery,proto3" json:"recovery,omitempty"`
 	// This and what follows are its profile.
-	Description   string `protobuf:"bytes,7,opt,name=description,proto3" json:"description,omitempty"`
-	Owner         string `protobuf:"bytes,8,opt,name=owner,proto3" json:"owner,omitempty"`
-	RoyaltyBps    int32  `protobuf:"varint,9,opt,name=royalty_bps,json=royaltyBps,proto3" json:"royalty_bps,omitempty"`
+	Description string `protobuf:"bytes,7,opt,name=description,proto3" json:"description,omitempty"`
+	Owner       string `protobuf:"bytes,8,opt,name=owner,proto3" json:"owner,omitempty"`
+	RoyaltyBps  int32  `protobuf:"varint,9,opt,name=royalty_bps,json=royaltyBps,proto3" json:"royalty_bps,omitempty"`
+	// Not part of the profile: with on, buyers can keep it in an email account. The default is off.
+	EmailLogin    string `protobuf:"bytes,10,opt,name=email_login,json=emailLogin,proto3" json:"email_login,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -655,6 +675,13 @@ func (x *CreatePassesRequest) GetRoyaltyBps() int32 {
 		return x.RoyaltyBps
 	}
 	return 0
+}
+
+func (x *CreatePassesRequest) GetEmailLogin() string {
+	if x != nil {
+		return x.EmailLogin
+	}
+	return ""
 }
 
 type AdoptPassesRequest struct {
@@ -1565,7 +1592,7 @@ var File_streamgate_api_v1_pass_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_pass_proto_rawDesc = "" +
 	"\n" +
-	"\x1cstreamgate/api/v1/pass.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x19google/api/httpbody.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xe6\x06\n" +
+	"\x1cstreamgate/api/v1/pass.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x19google/api/httpbody.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xa6\a\n" +
 	"\x0ePassCollection\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12\x14\n" +
@@ -1589,7 +1616,9 @@ const file_streamgate_api_v1_pass_proto_rawDesc = "" +
 	"\brecovery\x18\x0f \x01(\tB\n" +
 	"\x8a\xe7\x18\x06\x12\x04mailH\x06R\brecovery\x88\x01\x01\x12=\n" +
 	"\aprofile\x18\x10 \x01(\v2\x1e.streamgate.api.v1.PassProfileH\aR\aprofile\x88\x01\x01\x12\x1d\n" +
-	"\awarning\x18\x11 \x01(\tH\bR\awarning\x88\x01\x01\x1aM\n" +
+	"\awarning\x18\x11 \x01(\tH\bR\awarning\x88\x01\x01\x12.\n" +
+	"\vemail_login\x18\x12 \x01(\tB\b\x8a\xe7\x18\x04\x12\x02onH\tR\n" +
+	"emailLogin\x88\x01\x01\x1aM\n" +
 	"\x05Given\x12\x18\n" +
 	"\awaiting\x18\x01 \x01(\x05R\awaiting\x12\x12\n" +
 	"\x04done\x18\x02 \x01(\x05R\x04done\x12\x16\n" +
@@ -1604,7 +1633,8 @@ const file_streamgate_api_v1_pass_proto_rawDesc = "" +
 	"\n" +
 	"\b_profileB\n" +
 	"\n" +
-	"\b_warning\"\x87\x02\n" +
+	"\b_warningB\x0e\n" +
+	"\f_email_login\"\x87\x02\n" +
 	"\vPassProfile\x12%\n" +
 	"\vdescription\x18\x01 \x01(\tH\x00R\vdescription\x88\x01\x01\x12(\n" +
 	"\x05owner\x18\x02 \x01(\tB\r\x8a\xe7\x18\t\n" +
@@ -1638,12 +1668,14 @@ const file_streamgate_api_v1_pass_proto_rawDesc = "" +
 	"page_token\x18\x02 \x01(\tB\x0f\x8a\xe7\x18\v\n" +
 	"\tPageTokenR\tpageToken\x12@\n" +
 	"\x06fields\x18\x03 \x01(\v2\x1a.google.protobuf.FieldMaskB\f\x8a\xe7\x18\b\n" +
-	"\x06FieldsR\x06fields\"\xa8\x01\n" +
+	"\x06FieldsR\x06fields\"\xf2\x01\n" +
 	"\x12ListPassesResponse\x129\n" +
 	"\x06passes\x18\x01 \x03(\v2!.streamgate.api.v1.PassCollectionR\x06passes\x12\x16\n" +
 	"\x06chains\x18\x02 \x03(\x04R\x06chains\x12+\n" +
-	"\x0fnext_page_token\x18\x03 \x01(\tH\x00R\rnextPageToken\x88\x01\x01B\x12\n" +
-	"\x10_next_page_token\"\xc6\x02\n" +
+	"\x0fnext_page_token\x18\x03 \x01(\tH\x00R\rnextPageToken\x88\x01\x01\x121\n" +
+	"\x12offers_email_login\x18\x04 \x01(\bH\x01R\x10offersEmailLogin\x88\x01\x01B\x12\n" +
+	"\x10_next_page_tokenB\x15\n" +
+	"\x13_offers_email_login\"\xf5\x02\n" +
 	"\x13CreatePassesRequest\x12\x18\n" +
 	"\x04name\x18\x01 \x01(\tB\x04\xe2A\x01\x02R\x04name\x12\x16\n" +
 	"\x06symbol\x18\x02 \x01(\tR\x06symbol\x12\x16\n" +
@@ -1656,7 +1688,10 @@ const file_streamgate_api_v1_pass_proto_rawDesc = "" +
 	"\x05owner\x18\b \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\x05owner\x12.\n" +
 	"\vroyalty_bps\x18\t \x01(\x05B\r\x8a\xe7\x18\t1\x00\x00\x00\x00\x00\x88\xa3@R\n" +
-	"royaltyBps\"\xc5\x01\n" +
+	"royaltyBps\x12-\n" +
+	"\vemail_login\x18\n" +
+	" \x01(\tB\f\x8a\xe7\x18\b\x12\x06on offR\n" +
+	"emailLogin\"\xc5\x01\n" +
 	"\x12AdoptPassesRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12 \n" +
