@@ -22,9 +22,11 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/node/demo/fakestripe"
 	"github.com/streamgate/streamgate/origin/media/crypt"
 	"github.com/streamgate/streamgate/origin/shop/cards"
+	"github.com/streamgate/streamgate/origin/shop/label"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 	"github.com/streamgate/streamgate/origin/shop/passes/adoption"
 	"github.com/streamgate/streamgate/origin/shop/sponsor"
@@ -56,6 +58,7 @@ type world struct {
 	stripe *fakestripe.Server
 	api    http.Handler // of Stripe
 	ledger *sponsor.Ledger
+	labels *label.Store
 
 	passRows, recordRows, cardRows *rows
 	ledgerRows                     *rows
@@ -76,10 +79,20 @@ type world struct {
 	events map[string]model.EventType // by key
 }
 
+// noNames is a database that worlds only read. It is opened outside of them, because its timers would slow them down.
+var noNames = sync.OnceValues(func() (*kv.DB, error) { return kv.Open(kv.Config{}) })
+
 // simulate runs a test in a world whose time passes only when everything waits.
 func simulate(t *testing.T, s setup, test func(*world)) {
+	db, err := noNames()
+	if err != nil {
+		t.Fatal(err)
+	}
+
 	synctest.Test(t, func(t *testing.T) {
 		w := &world{setup: s, t: t, passRows: newRows(), recordRows: newRows(), cardRows: newRows(), events: map[string]model.EventType{}}
+
+		w.labels = label.NewStore(db)
 
 		var err error
 		w.stripe, err = fakestripe.New(fakestripe.Config{URL: "http://localhost", Client: &http.Client{Transport: transport(w.takeWebhook)}})
@@ -117,7 +130,7 @@ func (w *world) start() {
 	}
 	payers[chainID] = w.chain
 	w.passes, err = passes.New(passes.Config{Payers: payers, Chains: slices.Sorted(maps.Keys(payers)), Finders: w.finders, Checkpoints: w.ledgerRows,
-		Ledger: w.ledger, Limits: sponsor.NewLimits(1, 1), Store: w.passRows, Records: w.recordRows,
+		Ledger: w.ledger, Limits: sponsor.NewLimits(1, 1), Store: w.passRows, Records: w.recordRows, Labels: w.labels,
 		Key: []byte("key"), Tell: w.record, Log: zap.NewNop(), PublicURL: "https://localhost"})
 	w.must(err)
 	w.cards, err = cards.Open(cards.Config{Store: w.cardRows, Passes: w.passes, Secrets: secrets, Key: []byte("key"),

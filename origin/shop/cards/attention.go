@@ -63,6 +63,10 @@ func (o order) advice() string {
 		what := cmp.Or(o.Money.Unknown, fmt.Sprintf("its subscription is %.40q", o.Subscription.Status))
 		return "Stripe says that " + what + ", which StreamGate cannot interpret: check it there. Paid time is kept"
 	case entitlement.Duplicate:
+		if o.DuplicateOf == "" {
+			return "order " + o.SameAddressAs + " has the same email address, and pays for the same time on another passkey, wallet or " +
+				"account: ask the customer, because one may be a gift, and refund the one that they do not want"
+		}
 		return "order " + o.DuplicateOf + " pays for the same time: refund the one that the customer does not want, and the other goes on"
 	case entitlement.PaidOnChain:
 		return "the wallet also has a pass for this time from a sale on the chain: refund this order, unless the customer wants both"

@@ -99,7 +99,7 @@ func (h *holder) facts() (all []entitlement.Facts) {
 func (o order) facts() entitlement.Facts {
 	extends := o.Subscription.IsRenewal || o.PassOrder != o.ID
 	return entitlement.Facts{ID: o.ID, PaidAt: o.PaidAt, Replaces: o.Replaces, IsOwed: o.isOwed() && extends,
-		Payment: o.Money, Subscription: o.Subscription.Subscription, Substitute: o.Substitute}
+		Payment: o.Money, Subscription: o.Subscription.Subscription, Substitute: o.Substitute, IsOld: !o.ComparesAddress}
 }
 
 func (h *holder) tokenOf(passOrder string, pass *passes.Holding) entitlement.Token {

@@ -60,6 +60,11 @@ type order struct {
 	// FailedPart describes a failed refund that Refund would not repeat: a partial one, or that of an earlier payment.
 	FailedPart string `json:"failed_part,omitempty"`
 
+	// ComparesAddress is false for the checkouts of release 0.5.
+	ComparesAddress bool `json:"compares_address,omitempty"`
+	// SameAddressAs is DuplicateOf among all orders with its email address. Buyers must not learn it.
+	SameAddressAs string `json:"same_address_as,omitempty"`
+
 	Unapplied   bool                    `json:"unapplied,omitempty"` // its facts have yet to be reconciled
 	NextAt      time.Time               `json:"next_at,omitzero"`    // when it is read again, by Stripe's clock
 	DuplicateOf string                  `json:"duplicate_of,omitempty"`

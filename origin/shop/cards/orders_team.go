@@ -35,7 +35,7 @@ type Order struct {
 func (s *Service) view(o order) Order {
 	out := Order{ID: o.ID, Sale: o.Sale, Contract: o.Contract, Token: o.Token, State: o.State, Detail: s.detailOf(o),
 		Amount: o.Amount, Payment: o.Payment, Test: o.Test, CreatedAt: o.PaidAt, Membership: s.membershipOf(o),
-		Replaces: o.Replaces, DuplicateOf: o.DuplicateOf, Attention: string(o.attention())}
+		Replaces: o.Replaces, DuplicateOf: cmp.Or(o.DuplicateOf, o.SameAddressAs), Attention: string(o.attention())}
 	out.Refunded = o.Amount.part(o.Refunded)
 	if out.Membership != nil {
 		out.Membership.InvoiceURL = "" // it shows the member's name and address to whoever has it

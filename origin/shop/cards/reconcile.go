@@ -21,6 +21,8 @@ type reconciliation struct {
 	wanted    entitlement.Wanted
 	decidedAt time.Time // by Stripe's clock
 	unread    error     // of the chain
+	// sameAddressAs has order.SameAddressAs by ID; nil if it is unknown.
+	sameAddressAs map[string]string
 }
 
 // reconcile applies entitlement.Want to the pass of an order. After an error, it must be repeated.
@@ -39,7 +41,7 @@ func (s *Service) reconcile(ctx context.Context, o order) error {
 	notStopped := r.stopSubscriptions(ctx)
 	s.noteResult(ctx, passWork+o.PassOrder, errors.Join(notBurnt, notStopped))
 
-	unfinished := errors.Join(notBurnt, notStopped, r.unread)
+	unfinished := errors.Join(notBurnt, notStopped, r.unread, r.compareAddress(ctx))
 	if unfinished == nil {
 		unfinished = r.remindOthers()
 	}
@@ -145,6 +147,7 @@ func (r *reconciliation) remindOthers() error {
 func (r *reconciliation) conclude(ctx context.Context, o order, isUnfinished bool) error {
 	was := o.State
 	want := r.withChainSales(ctx, o, r.wanted.Orders[o.ID])
+	want = r.withSameAddress(&o, want)
 	o.Token = r.held[r.passOrder].Token
 	o.NextAt = want.NextAt
 	o.Substitute = want.Substitute

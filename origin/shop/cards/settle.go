@@ -12,6 +12,7 @@ import (
 	"github.com/streamgate/streamgate/origin/shop/cards/entitlement"
 	"github.com/streamgate/streamgate/origin/shop/cards/stripe"
 	"github.com/streamgate/streamgate/origin/shop/passes"
+	"github.com/streamgate/streamgate/origin/shop/passes/adoption"
 )
 
 // settlement is one reading of a session that is paid.
@@ -122,6 +123,7 @@ func (st *settlement) run(ctx context.Context, payment string) error {
 	o.PaidAt = st.session.Created.UTC()
 	o.Account = model.Wallet{}
 	o.Replaces = cmp.Or(o.Replaces, st.signed.Replaces) // release 0.5 drops it from the order
+	o.ComparesAddress = o.ComparesAddress || st.signed.Collection != (adoption.Identity{})
 	o.HasFacts = true
 	o.Unapplied = true
 	if err := st.readMoney(ctx, payment); err != nil {

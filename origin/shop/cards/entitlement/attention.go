@@ -51,13 +51,31 @@ func (h holder) attentionOf(f Facts, isDuplicate bool) (out []Attention) {
 	return out
 }
 
+// Duplicates is WantedOrder.DuplicateOf, by ID, for the orders with one email address. Nobody has proved that address,
+// so nothing else may follow from it. Two old orders count only while both renew, so that an upgrade raises few alerts.
+func Duplicates(orders []Facts, now time.Time) map[string]string {
+	h := holder{orders, now}
+	out := map[string]string{}
+	for _, f := range orders {
+		out[f.ID] = h.originalAmong(f, func(other Facts) bool {
+			bothRenew := f.Subscription.renews() && other.Subscription.renews()
+			return !f.IsOld || !other.IsOld || bothRenew
+		})
+	}
+	return out
+}
+
 // originalOf returns the first order that has paid for the same time as f, or nothing.
 func (h holder) originalOf(f Facts) string {
+	return h.originalAmong(f, func(Facts) bool { return true })
+}
+
+func (h holder) originalAmong(f Facts, counts func(Facts) bool) string {
 	var first Facts
 	for _, other := range h.orders {
 		isRival := other.ID != "" && other.ID != f.ID && other.stands() && f.stands()
 		isFirst := first.ID == "" || other.isBefore(first)
-		if isRival && isFirst && h.duplicates(f, other) {
+		if isRival && isFirst && counts(other) && h.duplicates(f, other) {
 			first = other
 		}
 	}

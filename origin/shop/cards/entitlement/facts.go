@@ -23,6 +23,7 @@ type Facts struct {
 	Lasts      time.Duration // of its pass, or of one period
 	IsFree     bool          // a gift, or a pass from a free sale
 	IsOwed     bool          // a payment is to extend its token, and has not yet
+	IsOld      bool          // a release that did not compare addresses has sold it
 	Replaces   string        // an order whose link its buyer has shown
 	Substitute string        // the last value of WantedOrder.Substitute
 
