@@ -58,7 +58,9 @@ func (s Claims) Look(ctx context.Context, secret string) (Collection, Order, err
 	if o.State == OrderClaiming {
 		o.Wait = s.expectedWait(l)
 	}
-	if o.State == OrderOpen {
+	// Whoever buys a link can give Stripe any address, and must not learn that it is a customer's.
+	isBoughtLink := o.Phase == PhaseUnclaimed && o.Source == FromCard
+	if o.State == OrderOpen && !isBoughtLink {
 		o.EarlierPasskey = s.earlierPasskey(l)
 	}
 	return c, o, nil
@@ -104,6 +106,8 @@ func (s Claims) Claim(secret string, to Recipient, valid func(account.Maker) boo
 		err = errSaleOver
 	case p == nil && c.checkDelivery(to) != nil:
 		err = c.checkDelivery(to)
+	case p == nil && c.checkResale(o.Number, to) != nil:
+		err = c.checkResale(o.Number, to)
 	case p == nil || p.State == Failed:
 		err = s.commit(c, s.firstClaim(c, o, to)...)
 	}
@@ -116,6 +120,9 @@ func (s Claims) firstClaim(c *collection, o *order, to Recipient) []record {
 	next := *cmp.Or(p, &pass{Lasts: o.lasts(), history: history{Passkey: to.Passkey.Key}})
 	next.Gift = Gift{Wallet: to.Wallet, Number: o.Number, State: Waiting}
 	next.AskedAt = time.Now().UTC()
+	if p == nil && o.byCard { // a member's pass ends with her period, however long the minting takes
+		next.Until = o.PaidUntil
+	}
 
 	s.name(to.Wallet, o)
 	used := *o
