@@ -24,9 +24,9 @@ func (w *world) sell(every string) string {
 	return sale.ID
 }
 
-// try starts a checkout, for a new wallet unless it names one.
+// try starts a checkout, for a new wallet unless it names one or buys a link.
 func (w *world) try(n cards.NewCheckout) (purchase, error) {
-	if n.To.Wallet.IsZero() {
+	if n.To.Wallet.IsZero() && !n.AsLink {
 		copy(n.To.Wallet[:], fmt.Sprint(w.wallets.Add(1)))
 	}
 

@@ -69,6 +69,8 @@ type NewCheckout struct {
 	Client  string           // the network address, for its limits
 	// Replaces is the secret of a member's link. It counts only if To has that pass, or is zero and so stands for its holder.
 	Replaces string
+	// AsLink has the buyer get an unused claim link. To and Replaces must be zero.
+	AsLink bool
 	// IsBacked reports whether the maker of an unused link still backs it. Nil stands for all.
 	IsBacked func(passes.Order) bool
 }

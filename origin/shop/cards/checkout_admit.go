@@ -5,6 +5,7 @@ import (
 	"context"
 
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/origin/shop/cards/entitlement"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
@@ -12,12 +13,19 @@ import (
 // admit decides which pass an order pays for, and which membership it replaces. It fails if the buyer would pay for what
 // they have.
 func (s *Service) admit(ctx context.Context, t *signedOrder, n NewCheckout, c passes.Collection) error {
+	if n.AsLink {
+		t.PassOrder = t.Order
+		return n.checkAsLink()
+	}
+
 	purchase := entitlement.Purchase{Lasts: lengthOf(t.Every, t.Lasts), IsMembership: t.Every != "", NoResale: t.NoResale}
 	if pass, found := s.cfg.Passes.Holders.OfLink(t.Contract, n.Replaces); found {
 		t.To = cmp.Or(t.To, pass.Recipient())
 		if t.To.Wallet == pass.Wallet { // otherwise a member is buying for somebody else
 			purchase.Proven = s.passOrderOf(pass.Order)
-			t.To.IsAccount = t.To.IsAccount || pass.InAccount
+			if pass.InAccount && !t.To.IsAccount {
+				t.To = pass.Recipient()
+			}
 		}
 	}
 	if purchase.Proven == "" && isSignedIn(t.To) {
@@ -49,6 +57,18 @@ func (s *Service) admit(ctx context.Context, t *signedOrder, n NewCheckout, c pa
 		return fault.At("origin/shop/cards", fault.Conflict, "/deliver", "this pass is not delivered to email accounts")
 	case isSignedIn(t.To):
 		return s.checkAddress(ctx, t.Contract, n, purchase)
+	}
+	return nil
+}
+
+// checkAsLink cannot stop a second purchase, because nothing is known about the buyer.
+func (n NewCheckout) checkAsLink() error {
+	const op = "origin/shop/cards"
+	switch {
+	case n.To != (passes.Recipient{}) || n.Replaces != "":
+		return fault.At(op, fault.Invalid, "/deliver", "a link is bought without a recipient, and replaces no membership")
+	case compat.Held(): // release 0.5 would mint the pass to the zero address
+		return fault.At(op, fault.Conflict, "/deliver", "this pass cannot be bought as a link until the site's upgrade is complete")
 	}
 	return nil
 }

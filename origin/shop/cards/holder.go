@@ -109,7 +109,8 @@ func (h *holder) tokenOf(passOrder string, pass *passes.Holding) entitlement.Tok
 		t.Expires = time.Time{}
 	}
 
-	if pass.Number != 0 && pass.Phase == passes.PhaseUnclaimed { // an unused link is as good as the pass that it gives
+	// An unused link is as good as the pass that it gives. One that was paid by card revives with the next payment.
+	if pass.IsUnclaimed() && (pass.Phase == passes.PhaseUnclaimed || pass.Source == passes.FromCard) {
 		t.HasArrived = true
 		t.Expires = pass.PaidUntil
 		if pass.PaidUntil.IsZero() && pass.Lasts > 0 {

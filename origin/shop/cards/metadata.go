@@ -33,7 +33,7 @@ type signedOrder struct {
 	Every     string
 	Lasts     int64
 	NoResale  bool
-	To        passes.Recipient // its Email is the session's own field
+	To        passes.Recipient // zero for a link; its Email is the session's own field
 	// PasskeyDomain is empty for a wallet, for an email account, and in the sessions of release 0.5.
 	PasskeyDomain string
 	// Collection is zero in the sessions of release 0.5.

@@ -17,7 +17,7 @@ type State string
 const (
 	Unpaid      State = "unpaid"
 	Paid        State = "paid"        // its pass is being minted or renewed
-	Fulfilled   State = "fulfilled"   // or the creator has taken the pass back
+	Fulfilled   State = "fulfilled"   // or its link is unused, or the creator has taken the pass back
 	Unfulfilled State = "unfulfilled" // its pass cannot come, or is overdue
 	Refunded    State = "refunded"
 	Disputed    State = "disputed"
@@ -60,6 +60,8 @@ type order struct {
 	// FailedPart describes a failed refund that Refund would not repeat: a partial one, or that of an earlier payment.
 	FailedPart string `json:"failed_part,omitempty"`
 
+	// AwaitsClaim is true if it was bought as a link, until its pass has arrived or is cancelled.
+	AwaitsClaim bool `json:"awaits_claim,omitempty"`
 	// ComparesAddress is false for the checkouts of release 0.5.
 	ComparesAddress bool `json:"compares_address,omitempty"`
 	// SameAddressAs is DuplicateOf among all orders with its email address. Buyers must not learn it.
@@ -86,6 +88,7 @@ func (o *order) inferFacts() {
 func (t signedOrder) order(session string, live bool) order {
 	o := order{ID: t.Order, PassOrder: t.PassOrder, Sale: t.Sale, Contract: t.Contract, Price: t.Price, Every: t.Every,
 		Replaces: t.Replaces, Session: session, Test: !live, State: Unpaid, Since: time.Now().UTC()}
+	o.AwaitsClaim = t.To.Wallet.IsZero()
 	if t.To.IsAccount {
 		o.Account = t.To.Wallet
 	}

@@ -12,7 +12,7 @@ import (
 // Receipt is what a buyer learns about their checkout.
 type Receipt struct {
 	State State `json:"state"`
-	// Link is the secret of the pass's link; empty until the pass has arrived, and once the creator has replaced it.
+	// Link is the secret of the pass's link; empty until the order is fulfilled, and once the creator has replaced it.
 	Link string `json:"link_secret,omitempty"`
 	// Duplicate is true if another order for the same wallet pays for the same time.
 	Duplicate bool `json:"duplicate,omitempty"`

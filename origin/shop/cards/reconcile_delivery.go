@@ -22,17 +22,23 @@ func (r *reconciliation) deliver(ctx context.Context, o *order) error {
 		o.owe()
 	}
 
+	o.AwaitsClaim = o.AwaitsClaim && pass.Phase < passes.PhaseHeld
+
 	switch lacks := o.whyWithoutPass(pass.IsLost && pass.Substitute == ""); {
 	case o.isReversed() && pass.Number == 0 && !r.knowsCollection(r.contract):
 		o.Detail = notTakenBack
 	case o.isReversed():
 	case lacks != "":
 		o.fail(lacks)
+	case o.AwaitsClaim && pass.Phase == passes.PhaseNotMinted:
+		o.fail(pass.Detail)
 	case !o.isOwed():
 	case pass.Number == 0, pass.Phase == passes.PhaseNotMinted:
 		o.fail(pass.Detail) // if there is no pass, settle has noted why
 	case pass.IsLost:
 		o.fulfil()
+	case pass.IsUnclaimed():
+		return r.deliverLink(ctx, o, until)
 	case pass.IsArriving() || pass.Renewing:
 		o.await(pass.Detail)
 
@@ -46,6 +52,33 @@ func (r *reconciliation) deliver(ctx context.Context, o *order) error {
 		o.fulfil()
 	}
 	return nil
+}
+
+// deliverLink fulfils an order whose link is unused, and makes that last for a member's paid time. If the link turns out
+// to be claimed, the order is reconciled again when its pass changes.
+func (r *reconciliation) deliverLink(ctx context.Context, o *order, until time.Time) error {
+	isClaimed, err := r.cfg.Passes.Checkouts.FindClaim(ctx, r.contract, r.held[r.passOrder].Number)
+	isMember := o.Every != "" && until.After(r.decidedAt)
+	if err == nil && !isClaimed && isMember {
+		var number int64
+		number, _, err = r.cfg.Passes.Orders.ExtendUnclaimed(r.contract, r.passOrder, until)
+		isClaimed = number == 0
+	}
+
+	switch link, _ := r.cfg.Passes.Holders.OfOrder(r.contract, r.passOrder); {
+	case err != nil:
+		o.await(fault.Public(err))
+	case isClaimed:
+		o.await("")
+	case isMember && link.Phase == passes.PhaseLinkEnded:
+		o.fail("its link was revoked before it was used: make a new one for the same order, or refund it")
+	case isMember:
+		o.Subscription.RenewedUntil = until
+		o.fulfil()
+	default:
+		o.fulfil()
+	}
+	return err
 }
 
 // renew sets the expiry of a member's pass. It also runs after the first minting, because after a restore that step may

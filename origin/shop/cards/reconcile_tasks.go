@@ -48,7 +48,7 @@ func (s *Service) noteChange(ch passes.Change) {
 }
 
 // takeChanges marks the pending orders whose passes have changed. It returns triggers for those whose passes are taken
-// back or given again, because that ends a subscription, or the need for attention.
+// back or given again, because that ends a subscription, or the need for attention, and for links that are being claimed.
 func (s *Service) takeChanges() (triggers []string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -64,7 +64,8 @@ func (s *Service) takeChanges() (triggers []string) {
 			}
 			o := s.orders[id]
 			dependsOnPass := !o.isReversed() || len(o.Attention) > 0
-			if ch.IsCancelled && dependsOnPass {
+			isClaim := o.AwaitsClaim && o.State == Fulfilled // in other states, it is pending
+			if (ch.IsCancelled && dependsOnPass) || isClaim {
 				triggers = append(triggers, aboutSession+o.Session)
 			}
 		}

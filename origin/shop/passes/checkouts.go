@@ -2,10 +2,12 @@ package passes
 
 import (
 	"cmp"
+	"context"
 	"encoding/binary"
 	"math"
 	"math/big"
 	"slices"
+	"strconv"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
@@ -138,14 +140,14 @@ func (s Checkouts) Release(contract model.Address, id string) {
 // Paid is an order that somebody has paid for.
 type Paid struct {
 	NewOrder
-	To       Recipient
+	To       Recipient // zero if the buyer gets an unused link
 	NoResale bool
 	// PasskeyDomain is that of the page on which the buyer chose a passkey. The site may have moved while they paid.
 	PasskeyDomain string
 }
 
-// Fulfil makes an order and claims it in one step. Repeating it retries a failed minting, and changes nothing else. Its
-// link has no maker, so it outlasts every member of the team.
+// Fulfil makes an order and, if it has a recipient, claims it in one step. Repeating it retries a failed minting, and
+// changes nothing else. Its link has no maker, so it outlasts every member of the team.
 func (s Checkouts) Fulfil(contract model.Address, paid Paid) (Order, error) {
 	const op = "origin/shop/passes.Fulfil"
 	s.mu.Lock()
@@ -185,13 +187,17 @@ func (s Checkouts) addPaid(c *collection, o order, paid Paid) error {
 		return err
 	}
 
+	c.setTerms(&o, n, false)
+	o.Generation = 1
+	if paid.To.Wallet.IsZero() {
+		return s.commit(c, &paidTerms{o.Number, paid.NoResale}, &o)
+	}
+
 	if !paid.To.IsAccount { // which belongs to no domain
 		s.domains.Note(paid.To.Wallet, paid.PasskeyDomain)
 		s.noteIfStranded(paid.To.Wallet)
 	}
 
-	c.setTerms(&o, n, false)
-	o.Generation = 1
 	o.noteCredential(nil, paid.To.Passkey)
 	p := &pass{Gift: Gift{Wallet: paid.To.Wallet, Number: o.Number, State: Waiting}, Lasts: o.Lasts, Until: n.PaidUntil, AskedAt: time.Now().UTC()}
 	p.Passkey = paid.To.Passkey.Key
@@ -200,6 +206,53 @@ func (s Checkouts) addPaid(c *collection, o order, paid Paid) error {
 	}
 	s.name(paid.To.Wallet, &o)
 	return nil
+}
+
+// FindClaim reports whether the link of a paid order has been claimed. It asks the chain, because a restored database may
+// have forgotten that, and then stores the claim again. The chain does not say whether its wallet is a passkey.
+func (s Checkouts) FindClaim(ctx context.Context, contract model.Address, number int64) (isClaimed bool, err error) {
+	const op = "origin/shop/passes.FindClaim"
+	c, err := s.deployed(contract)
+	if err != nil {
+		return false, fault.Wrap(op, err)
+	}
+	s.mu.Lock()
+	w := s.newWork(c)
+	s.mu.Unlock()
+
+	holder, err := w.lastHolder(ctx, strconv.FormatInt(number, 10))
+	if err != nil || holder.IsZero() {
+		return false, fault.Wrap(op, err)
+	}
+
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	o := c.reserved[number]
+	if o == nil || c.passes[number] != nil {
+		return true, nil
+	}
+
+	// The minting finds that the pass exists, and to whom it first went.
+	p := &pass{Gift: Gift{Wallet: holder, Number: number, State: Waiting}, Lasts: o.lasts(), AskedAt: time.Now().UTC()}
+	p.Until = o.PaidUntil
+	return true, fault.Wrap(op, s.commit(c, p))
+}
+
+// lastHolder returns who has a token, or to whom it was minted if it is burnt; zero if it has never existed.
+func (w work) lastHolder(ctx context.Context, id string) (model.Wallet, error) {
+	states, at, err := w.c.readFrom(ctx, 0, id)
+	if err != nil {
+		return model.Wallet{}, err
+	}
+	if !states[0].Owner.IsZero() {
+		return states[0].Owner, nil
+	}
+
+	_, past, err := w.readPast(ctx, at.Number)
+	if err != nil || !past.Burnt[id] {
+		return model.Wallet{}, err
+	}
+	return w.c.payer.Recipient(ctx, model.PassAt{Contract: w.c.Contract, ID: id, Block: at}, past.Since)
 }
 
 // Change names an order whose Status may have changed.

@@ -20,6 +20,9 @@ type Holding struct {
 	Substitute string
 }
 
+// IsUnclaimed reports whether it is only a link so far, which may have ended.
+func (h Holding) IsUnclaimed() bool { return h.Number != 0 && h.Phase <= PhaseLinkEnded }
+
 // holding needs s.mu.
 func (c *collection) holding(p *pass) Holding {
 	out := Holding{Number: p.Number, GivenUntil: p.GivenUntil}
@@ -41,7 +44,7 @@ func (c *collection) holdingOf(o *order) Holding {
 	return Holding{Order: c.view(o), Number: o.Number}
 }
 
-// OfOrder returns the first pass of an order, if that is claimed or cancelled.
+// OfOrder returns the first pass of an order, if that is claimed, cancelled or paid by card.
 func (s Holders) OfOrder(contract model.Address, id string) (_ Holding, found bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -49,11 +52,11 @@ func (s Holders) OfOrder(contract model.Address, id string) (_ Holding, found bo
 	c := s.orEmpty(contract)
 	latest := c.orderWith(id)
 	first := c.firstOrder(latest)
-	if first == nil || c.passes[first.Number] == nil {
+	if first == nil || (c.passes[first.Number] == nil && !first.byCard) {
 		return Holding{}, false
 	}
 
-	out := c.holding(c.passes[first.Number])
+	out := c.holdingOf(first)
 	if latest != first && !c.isCancelled(latest) {
 		out.Substitute = strconv.FormatInt(latest.Number, 10)
 	}
