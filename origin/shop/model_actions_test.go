@@ -22,7 +22,7 @@ type modelAction struct {
 // chooseActions leaves out half of the kinds, so that the others meet more often than in an even mix.
 func (h *history) chooseActions() (chosen []modelAction) {
 	for i, a := range slices.Concat(h.shopActions(), h.billingActions(), h.moneyActions()) {
-		if isPurchase := i < 2; isPurchase || h.random.IntN(2) == 0 {
+		if isPurchase := i < 3; isPurchase || h.random.IntN(2) == 0 {
 			chosen = append(chosen, slices.Repeat([]modelAction{a}, a.weight)...)
 		}
 	}

@@ -18,6 +18,8 @@ const (
 	oneToken         = "invariant 5 (no order has two tokens, and the supply holds)"
 	chargesAccounted = "invariant 6 (every charge yields access or attention, and every duplicate is flagged)"
 	lostStaysLost    = "invariant 7 (transferred tokens are left alone, and revoked ones never return)"
+	onePurchase      = "invariant 8 (an account does not pay for what it or its address has)"
+	privateAddress   = "invariant 9 (no buyer learns who else has used an address, and erasure removes it)"
 )
 
 const (
@@ -39,10 +41,14 @@ func (h *history) check() {
 		if o.pass == nil {
 			h.checkDelivery(o, listed)
 		}
+		if o.pass.holder == nobody { // the time of a single payment begins with the claim
+			o.deliveredAt = now
+		}
 		h.rules[o.book(now)]++
 	}
 	for _, p := range h.tokens {
 		h.checkPass(p, now)
+		h.checkAccount(p)
 	}
 	for _, o := range h.orders {
 		h.checkOrder(o, listed[o.id], now)
@@ -77,6 +83,9 @@ func (h *history) checkDelivery(o *ledgerOrder, listed map[string]cards.Order) {
 	}
 	o.pass.orders = append(o.pass.orders, o)
 
+	if o.sharesOnlyAddress && receipt.Duplicate {
+		h.fail(privateAddress, "the buyer of %s is told of a duplicate", o.name)
+	}
 	if o.twin != nil && got.DuplicateOf == "" && listed[o.twin.id].DuplicateOf == "" {
 		h.fail(chargesAccounted, "%s duplicates %s", o.name, o.twin.name)
 	}
@@ -97,16 +106,16 @@ func (h *history) passFor(o *ledgerOrder, token, link string) *ledgerPass {
 	if o.mustReuse {
 		h.fail(oneToken, "%s did not reuse %s", o.name, h.nameOf(o.proof))
 	}
-	return h.addPass(ledgerPass{token: token, link: link, orderID: o.id, holder: o.wallet})
+	return h.addPass(ledgerPass{token: token, link: link, orderID: o.id, holder: o.wallet, email: o.email, isInAccount: o.isInAccount})
 }
 
 func (h *history) canWatch(p *ledgerPass, now time.Time) bool {
-	token := h.chain.token(p.token)
+	token := h.tokenOf(p)
 	return token.Owner == p.holder && token.Expires.After(now)
 }
 
 func (h *history) checkPass(p *ledgerPass, now time.Time) {
-	token := h.chain.token(p.token)
+	token := h.tokenOf(p)
 	h.access = append(h.access, h.canWatch(p, now))
 	if p.fate != fateHeld {
 		if token != p.sold {

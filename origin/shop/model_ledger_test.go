@@ -26,6 +26,10 @@ type ledgerPass struct {
 	orders      []*ledgerOrder
 	givenUntil  time.Time // by a gift, a link or a manual renewal
 
+	email       string // of its first order
+	isErased    bool   // that address may be
+	isInAccount bool   // it was delivered to an email account, and not only paid for that wallet
+
 	fate   passFate
 	lostAt time.Time
 	sold   model.PassState // as it was transferred
@@ -48,6 +52,10 @@ type ledgerOrder struct {
 	proof  *ledgerPass   // whose link the buyer has shown
 	twin   *ledgerOrder  // the same purchase in another browser
 	stripe fakestripe.Statement
+
+	email             string // that Stripe has
+	isInAccount       bool
+	sharesOnlyAddress bool // with any other order
 
 	mayReuse, mustReuse bool // the token of proof
 	pass                *ledgerPass

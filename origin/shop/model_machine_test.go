@@ -71,7 +71,7 @@ func (h *history) disk() [4]*rows {
 	return [4]*rows{h.passRows.clone(), h.recordRows.clone(), h.cardRows.clone(), h.ledgerRows.clone()}
 }
 
-func (h *history) takeBackup() { h.backup = h.disk() }
+func (h *history) takeBackup() { h.backup, h.ordersInBackup = h.disk(), len(h.orders) }
 
 func (h *history) restart() { h.startFrom(h.disk()) }
 
@@ -123,8 +123,8 @@ func (h *history) restore() {
 // allowFirstMinting is for an order that was reversed before its pass was minted, and is paid again. Neither the chain nor a
 // restored database knows of its cancellation, and its buyer gets what she has paid for.
 func (h *history) allowFirstMinting(p *ledgerPass) {
-	var isNew bool
-	h.chain.set(func() { isNew = h.chain.tokens[p.token].Owner == p.holder && !slices.Contains(h.chain.burnt, p.token) })
+	isNew := h.tokenOf(p).Owner == p.holder
+	h.chain.set(func() { isNew = isNew && !slices.Contains(h.chain.burnt, p.token) })
 
 	if p.fate == fateBurnt && isNew && !p.orders[0].isReversed() {
 		p.fate = fateHeld

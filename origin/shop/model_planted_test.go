@@ -24,6 +24,8 @@ func TestPlantedFaultsAreCaught(t *testing.T) {
 			"cards/entitlement/want.go", "out.BurnAt = later(out.Until, h.now)", "out.BurnAt = h.now", separateOrders},
 		"a stranger replaces a membership": {
 			"cards/entitlement/admit.go", "range h.ordersOf(p.Proven)", "range orders", ownBilling},
+		"an account's address is not checked": {
+			"cards/checkout_admit.go", "return s.checkAddress(ctx, t.Contract, n, purchase)", "return nil", onePurchase},
 	} {
 		t.Run(name, func(t *testing.T) {
 			overlay := f.overlay(t) // even without -plant, this checks that the fault still fits the code

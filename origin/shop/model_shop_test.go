@@ -31,6 +31,9 @@ func (h *history) shopActions() []modelAction {
 	return []modelAction{
 		{"buy without proof", 3, h.whileUp(func() (string, error) { return h.buy(h.someWallet(), nil) })},
 		{"buy with proof", 6, h.whileUp(h.buyWithProof)},
+		{"buy with an account", 5, h.whileUp(h.buyWithAccount)},
+		{"buy a link", 2, h.whileUp(h.buyLink)},
+		{"claim a bought link", 3, h.whileUp(h.claimBoughtLink)},
 		{"refund in the shop", 2, h.whileUp(h.onOrder(isRefundable, h.refund))},
 		{"stop renewing", 2, h.whileUp(h.onOrder((*ledgerOrder).renews, h.stopRenewing))},
 		{"dismiss", 1, h.whileUp(h.onOrder(needsAttention, h.dismiss))},
@@ -39,6 +42,8 @@ func (h *history) shopActions() []modelAction {
 		{"claim a link", 1, h.whileUp(h.claimLink)},
 		{"renew by hand", 2, h.whileUp(h.onPass(h.renewByHand))},
 		{"move", 1, h.whileUp(h.onPass(h.move))},
+		{"move out of an account", 2, h.whileUp(h.onPass(h.moveOut))},
+		{"erase an account", 1, h.whileUp(h.erase)},
 		{"take back", 1, h.whileUp(h.onPass(h.takeBack))},
 		{"transfer", 1, h.onPass(h.transfer)},
 
@@ -58,10 +63,10 @@ func (h *history) whileUp(do func() (string, error)) func() (string, error) {
 	}
 }
 
-// somePass returns nil or a pass that is not lost, and prefers new ones.
+// somePass returns nil or a pass that is claimed and not lost, and prefers new ones.
 func (h *history) somePass() *ledgerPass {
 	for _, p := range slices.Backward(h.tokens) {
-		if p.fate == fateHeld && h.random.IntN(2) == 0 {
+		if p.fate == fateHeld && p.holder != nobody && h.random.IntN(2) == 0 {
 			return p
 		}
 	}
@@ -99,6 +104,7 @@ func (h *history) buy(wallet model.Wallet, proof *ledgerPass) (string, error) {
 		return "", err
 	}
 
+	first.email = h.someAddress()
 	all := []*ledgerOrder{first}
 	about := fmt.Sprintf("%s for wallet %d, showing %s", plan.name, wallet[0], h.nameOf(proof))
 	switch h.random.IntN(12) {
@@ -111,22 +117,49 @@ func (h *history) buy(wallet model.Wallet, proof *ledgerPass) (string, error) {
 	case 2:
 		h.goDown()
 		about += ", as an outage begins"
+	case 3:
+		if first.email == "" || proof != nil { // a pass that is reused keeps its address
+			break
+		}
+		if second, err := h.openCheckout(plan, h.newWallet(), nil); err == nil {
+			first.twin, second.twin = second, first
+			second.email, second.sharesOnlyAddress = first.email, true
+			all = append(all, second)
+			h.rules["duplicate by address"]++
+		}
 	}
+	return about + h.payAll(all...), nil
+}
 
+// payAll returns the names that the orders get.
+func (h *history) payAll(all ...*ledgerOrder) (about string) {
 	for _, o := range all {
-		h.must(h.stripe.Pay(o.URL, fakestripe.Buyer{Email: o.id + "@yard.example"}))
+		h.must(h.stripe.Pay(o.URL, fakestripe.Buyer{Email: o.email}))
 		h.orders = append(h.orders, o)
 		o.name = fmt.Sprint("order ", len(h.orders))
-		about += ", " + o.name
+		about += fmt.Sprintf(", %s by %q", o.name, o.email)
 	}
-	return about, nil
+	return about
 }
 
 func (h *history) openCheckout(plan modelPlan, wallet model.Wallet, proof *ledgerPass) (o *ledgerOrder, err error) {
-	o = &ledgerOrder{lasts: plan.lasts, proof: proof}
-	n := cards.NewCheckout{Sale: plan.sale, To: passes.Recipient{Wallet: wallet}, Client: fmt.Sprint(h.random.Int())}
-	if now := h.stripe.Now(); proof != nil {
+	o = &ledgerOrder{proof: proof}
+	n := cards.NewCheckout{To: passes.Recipient{Wallet: wallet}}
+	if proof != nil {
 		n.Replaces = proof.link
+		o.isInAccount = proof.isInAccount
+	}
+
+	err = h.begin(o, plan, n)
+	h.checkRefusal(wallet, proof, err)
+	return o, err
+}
+
+// begin starts the checkout of an order, and returns its refusal.
+func (h *history) begin(o *ledgerOrder, plan modelPlan, n cards.NewCheckout) (err error) {
+	o.lasts = plan.lasts
+	n.Sale, n.Client = plan.sale, fmt.Sprint(h.random.Int())
+	if now, proof := h.stripe.Now(), o.proof; proof != nil {
 		hasTime := slices.ContainsFunc(proof.orders, func(old *ledgerOrder) bool { return !old.wasReversed && old.paidUntil().After(now) })
 		wasMember := len(proof.orders) > 0 && proof.orders[0].lasts == 0
 		o.mayReuse = plan.lasts == 0 && !hasTime
@@ -138,8 +171,7 @@ func (h *history) openCheckout(plan modelPlan, wallet model.Wallet, proof *ledge
 	if err != nil && fault.KindOf(err) != fault.Conflict {
 		h.must(err)
 	}
-	h.checkRefusal(wallet, proof, err)
-	return o, err
+	return err
 }
 
 // checkRefusal knows the two clear cases: whoever has nothing can buy, and nobody can buy for a paying member without her proof.
@@ -242,7 +274,8 @@ func (h *history) move(p *ledgerPass) error {
 	replaced, err := h.passes.Orders.Replace(course, account.Maker{}, p.orderID)
 	h.must(err)
 
-	p.link, p.holder = replaced.Secret, model.Wallet{byte(10 + h.wallets.Add(1))}
+	p.link, p.holder = replaced.Secret, h.newWallet()
+	p.isInAccount = false
 	return h.claim(p)
 }
 
@@ -265,6 +298,10 @@ func (h *history) takeBack(p *ledgerPass) error {
 }
 
 func (h *history) transfer(p *ledgerPass) error {
+	if p.isInAccount { // it cannot
+		return errNotNow
+	}
+
 	p.fate, p.lostAt = fateTransferred, h.stripe.Now()
 	p.sold = model.PassState{Owner: model.Wallet{0xbb}, Expires: h.chain.token(p.token).Expires}
 	h.chain.set(func() { h.chain.tokens[p.token] = p.sold })

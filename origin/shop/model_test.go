@@ -14,6 +14,7 @@ import (
 
 	"github.com/streamgate/streamgate/node/demo/fakestripe"
 	"github.com/streamgate/streamgate/origin/shop/cards"
+	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
 var (
@@ -37,17 +38,19 @@ const (
 // history is two years of a shop in which buyers, the owner, banks and the machine act at random.
 type history struct {
 	*world
-	seed   uint64
-	random *rand.Rand // chooses the actions
-	luck   *rand.Rand // chooses the fate of events, and the moment of a crash
-	plans  []modelPlan
-	orders []*ledgerOrder
-	tokens []*ledgerPass
+	seed     uint64
+	random   *rand.Rand // chooses the actions
+	luck     *rand.Rand // chooses the fate of events, and the moment of a crash
+	plans    []modelPlan
+	orders   []*ledgerOrder
+	tokens   []*ledgerPass
+	accounts []passes.Recipient
 
-	downUntil  time.Time    // zero while the origin runs
-	writesLeft atomic.Int64 // until it crashes
-	backup     [4]*rows
-	delayed    []fakestripe.Event
+	downUntil      time.Time    // zero while the origin runs
+	writesLeft     atomic.Int64 // until it crashes
+	backup         [4]*rows
+	ordersInBackup int
+	delayed        []fakestripe.Event
 
 	log    []string
 	access []bool         // of each pass at each check
@@ -97,6 +100,7 @@ func runHistory(t *testing.T, seed, luck uint64) *history {
 		defer h.report()
 
 		h.openSales()
+		h.accounts = []passes.Recipient{h.signIn(ida), h.signIn("bo@yard.example")}
 		h.takeBackup()
 		h.run()
 	})
