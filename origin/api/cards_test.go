@@ -171,3 +171,19 @@ func TestACheckoutStartsAfterAClockHasJumped(t *testing.T) {
 	must(t, w.stripe.Advance(48*time.Hour))
 	w.want(200, nil, "POST", "/v1/checkouts", `{"sale":"`+sale.ID+`","wallet":"`+ada+`"}`)
 }
+
+func TestALinkIsBoughtWithoutARecipient(t *testing.T) {
+	w := open(t, cluster{})
+	w.connect(liveKey)
+	var sale struct{ ID string }
+	w.want(200, &sale, "POST", crewPath+"/card_sales", `{"price":"9 EUR"}`)
+	asLink := `{"sale":"` + sale.ID + `","deliver":"link"`
+	w.wantProblem(400, "/deliver", "POST", "/v1/checkouts", asLink+`,"wallet":"`+ada+`"}`)
+	w.wantProblem(400, "/deliver", "POST", "/v1/checkouts", asLink+`,"replaces":"secret"}`)
+
+	var checkout struct{ URL, Secret string }
+	w.want(200, &checkout, "POST", "/v1/checkouts", asLink+"}")
+	must(t, w.stripe.Pay(checkout.URL, fakestripe.Buyer{Email: "ada@yard.example"}))
+	w.want(200, nil, "POST", "/v1/checkouts:read", `{"secret":"`+checkout.Secret+`"}`)
+	w.wantProblem(200, `"state":"open"`, "GET", crewPath+"/claim_links", "")
+}

@@ -20,6 +20,9 @@ func (s *Handlers) sellsByCard() error {
 	return nil
 }
 
+// byLink is the delivery of a purchase as an unused claim link.
+const byLink = "link"
+
 type checkoutRequest struct {
 	Sale     string `json:"sale"`
 	Video    string `json:"video"`
@@ -28,7 +31,8 @@ type checkoutRequest struct {
 	recipientBody
 }
 
-// startCheckout answers POST /v1/checkouts {sale, video, earlier, replaces} with a recipient as for a claim.
+// startCheckout answers POST /v1/checkouts {sale, video, earlier, replaces} with a recipient as for a claim, or
+// with deliver: "link" for none.
 func (s *Handlers) startCheckout(w http.ResponseWriter, r *http.Request, in checkoutRequest) (err error) {
 	n := cards.NewCheckout{Sale: in.Sale, Earlier: in.Earlier, Replaces: in.Replaces, Client: fairshare.Client(r.RemoteAddr).String()}
 	n.IsBacked = func(link passes.Order) bool { return s.backsLink(link.Maker) }
@@ -36,7 +40,12 @@ func (s *Handlers) startCheckout(w http.ResponseWriter, r *http.Request, in chec
 		n.Video = model.VideoID(in.Video)
 	}
 
-	if in.Replaces == "" || in.recipientBody != (recipientBody{}) {
+	switch {
+	case in.recipientBody == (recipientBody{Deliver: byLink}):
+		n.AsLink = true
+	case in.Deliver == byLink:
+		err = fault.At("origin/api/shop.startCheckout", fault.Invalid, "/deliver", "a link is bought without a wallet or a passkey")
+	case in.Replaces == "" || in.recipientBody != (recipientBody{}):
 		n.To, err = s.recipientOf(r, in.recipientBody)
 	}
 	if err != nil {
