@@ -133,8 +133,11 @@ func (h *history) membershipOf(her passes.Recipient) (best *ledgerPass, isClear 
 func (h *history) checkAccountRefusal(her passes.Recipient, plan modelPlan, proof *ledgerPass, refusal error) {
 	mayRefuse := h.supply > 0
 	for _, p := range h.tokens {
+		// After a restore, a pass has the address of whichever of its orders is read first.
+		mayBeHers := slices.ContainsFunc(p.orders, func(o *ledgerOrder) bool { return o.email == her.Email })
+		mayBeAnothers := slices.ContainsFunc(p.orders, func(o *ledgerOrder) bool { return o.email != her.Email })
 		isElsewhere := p.holder != her.Wallet
-		if p.fate != fateHeld || (isElsewhere && p.email != her.Email) {
+		if p.fate != fateHeld || (isElsewhere && !mayBeHers) {
 			continue
 		}
 
@@ -144,7 +147,7 @@ func (h *history) checkAccountRefusal(her passes.Recipient, plan modelPlan, proo
 			isSamePlan := plan.name == o.stripe.Every+"ly"
 			return o.stripe.Status == "active" && o.renews() && (p != proof || isSamePlan)
 		})
-		isKnown := !isElsewhere || !p.isErased
+		isKnown := !isElsewhere || (!p.isErased && !mayBeAnothers)
 		if paysAlready && isKnown {
 			h.rules["second purchase stopped"]++
 			if refusal == nil {

@@ -106,7 +106,7 @@ func (h *history) passFor(o *ledgerOrder, token, link string) *ledgerPass {
 	if o.mustReuse {
 		h.fail(oneToken, "%s did not reuse %s", o.name, h.nameOf(o.proof))
 	}
-	return h.addPass(ledgerPass{token: token, link: link, orderID: o.id, holder: o.wallet, email: o.email, isInAccount: o.isInAccount})
+	return h.addPass(ledgerPass{token: token, link: link, orderID: o.id, holder: o.wallet, isInAccount: o.isInAccount})
 }
 
 func (h *history) canWatch(p *ledgerPass, now time.Time) bool {

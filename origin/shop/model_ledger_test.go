@@ -26,9 +26,8 @@ type ledgerPass struct {
 	orders      []*ledgerOrder
 	givenUntil  time.Time // by a gift, a link or a manual renewal
 
-	email       string // of its first order
-	isErased    bool   // that address may be
-	isInAccount bool   // it was delivered to an email account, and not only paid for that wallet
+	isErased    bool // its address may be
+	isInAccount bool // it was delivered to an email account, and not only paid for that wallet
 
 	fate   passFate
 	lostAt time.Time
