@@ -533,7 +533,8 @@ suites:
       S3_SERVER=$(test/harness/s3test/install.sh)
       export S3_SERVER DRILL=1
       drill() { go test -vet=off -timeout 30m -count=1 -v ./test/release/upgrade -run "$1"; }
-      drill 'TestDataOfThe|TestDatabaseThat|TestKilledMove|TestABackupWith|TestTheChecklist'
+      drill 'TestDataOfThe|TestDatabaseThat|TestKilledMove|TestABackupWith|TestTheChecklist|TestEmailAccount'
+      FROM=0.4 drill TestEmailAccountWorksAtOlderEdges
       for release in $(deploy/release.sh older); do
         [ $release = 0.1 ] || FROM=$release drill 'TestDataOfThe|TestDatabaseThat'
       done

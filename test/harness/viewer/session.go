@@ -25,6 +25,7 @@ type Session struct {
 	Edges    []string        `json:"edges"`
 	Receipt  json.RawMessage `json:"receipt"`
 	Upcoming bool            `json:"upcoming"`
+	Position string          `json:"position"`
 }
 
 // URL returns the URL of a file of the session, such as "key/0".

@@ -14,5 +14,6 @@
 // everything that the origin serves, and uses a member, a key, an invitation, a webhook and an upload link. It also
 // kills a migration at every step, and checks that nothing acknowledged is lost. An origin of 0.4 that goes on to
 // use each feature of 0.5 (school_test.go) is restored from its backup and migrated, and taken back by the checklist of
-// docs/upgrading.md.
+// docs/upgrading.md. A customer with an email account watches at older edges, and keeps her pass through a restore, an
+// erasure and a rollback (accounts_test.go).
 package upgrade

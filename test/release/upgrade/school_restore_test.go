@@ -18,6 +18,11 @@ import (
 
 func TestABackupWithEveryNewRecordIsRestoredAndMigratedWhole(t *testing.T) {
 	s := openSchool(t)
+	s.Passes(t, "email-login", s.pass, "on")
+	s.Passes(t, "link", s.pass, "1042", "--mail", nina, "--deliver", "email")
+	s.AwaitPasses(t, `(?m)^1042.*claimed.*sent$`, "orders", s.pass)
+	phone := s.SignInByEmail(t, nina)
+
 	before, emails := s.answers(), len(s.mailbox.Messages())
 	check := func(when string) {
 		t.Helper()
@@ -32,18 +37,14 @@ func TestABackupWithEveryNewRecordIsRestoredAndMigratedWhole(t *testing.T) {
 		if role := s.roleOf(t, s.teacher); role != "owner" {
 			t.Errorf("the teacher's passkey %s: %s", when, role)
 		}
+		if a := phone.Account(t); a.Email != nina || len(a.Devices) != 1 {
+			t.Errorf("the email account %s: %+v", when, a)
+		}
 		s.wantTraceable()
 	}
 
-	restored := filepath.Join(t.TempDir(), "restored")
 	s.command("backup", "create", "--config", s.originConfig())
-	s.command("backup", "restore", "--data", restored)
-	s.command("backup", "activate", "--force", "--config", filepath.Join(restored, "streamgate.yaml")) // the original stops below
-	s.Configure(t, "origin-1", func(c harness.Settings) {
-		clear(c)
-		s.must(yaml.Unmarshal(s.read(filepath.Join(restored, "streamgate.yaml")), &c))
-	})
-	s.run(t, "origin-1", s.now)
+	s.restore()
 	check("after the restore")
 	database := filepath.Join(s.dir, "database")
 	s.must(os.WriteFile(database, []byte(pgtest.Start(t).Database(t)), 0o600))
@@ -55,10 +56,23 @@ func TestABackupWithEveryNewRecordIsRestoredAndMigratedWhole(t *testing.T) {
 		t.Errorf("%d emails were sent again", now-emails)
 	}
 	s.memberWatches(s.traced)
+	s.watchOn(phone, s.Edges[0])
 	s.awaitPlayback(t, s.Edges[0], s.trailer)
 	s.must(s.Claim(t, s.emailedLink, s.nobody.Address))
 	s.AwaitSession(t, s.nobody, s.lesson)
 	s.wantRenewal()
+}
+
+// restore restarts the origin from its newest backup.
+func (s *school) restore() {
+	restored := filepath.Join(s.t.TempDir(), "restored")
+	s.command("backup", "restore", "--data", restored)
+	s.command("backup", "activate", "--force", "--config", filepath.Join(restored, "streamgate.yaml")) // the original stops below
+	s.Configure(s.t, "origin-1", func(c harness.Settings) {
+		clear(c)
+		s.must(yaml.Unmarshal(s.read(filepath.Join(restored, "streamgate.yaml")), &c))
+	})
+	s.run(s.t, "origin-1", s.now)
 }
 
 // answers returns what the API says about the school's records, by path, without what changes by itself.

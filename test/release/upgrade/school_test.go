@@ -103,6 +103,9 @@ func (s *school) startServices() {
 	s.mailbox = mailbox.New(mailbox.Config{})
 	go func() { _ = s.mailbox.Serve(smtp) }() // ends with Close
 	s.t.Cleanup(func() { s.mailbox.Close() })
+	mailboxPage := httptest.NewServer(s.mailbox.Handler())
+	s.t.Cleanup(mailboxPage.Close)
+	s.Mailbox = mailboxPage.URL
 
 	backups, key := s.t.TempDir(), filepath.Join(s.dir, "backup.key")
 	s.command("backup", "key", key)
