@@ -51,6 +51,7 @@ import (
 	"github.com/streamgate/streamgate/origin/rest/resttest"
 	"github.com/streamgate/streamgate/origin/shop/label"
 	"github.com/streamgate/streamgate/origin/shop/loss"
+	"github.com/streamgate/streamgate/origin/shop/mail"
 	"github.com/streamgate/streamgate/origin/shop/moneygrant"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 	"github.com/streamgate/streamgate/origin/store"
@@ -94,6 +95,7 @@ type origin struct {
 	claims     passes.Claims
 	setup      setupCounter
 	skew       atomic.Int64 // how far the clock of the accounts is ahead
+	codes      chan mail.Code
 }
 
 func open(t *testing.T, cl cluster) *origin {
@@ -158,6 +160,7 @@ func (w *origin) serve(db *kv.DB, m *rest.Metrics, cl cluster) {
 	traces, err := leaks.New(leaks.Config{Dir: t.TempDir(), Catalog: w.catalog, Room: w.uploads.Room, Log: zap.NewNop()})
 	must(t, err)
 	outbox := w.outbox(db, collections)
+	logins := w.logins(db, collections)
 	server, err := api.New(api.Config{
 		Listener: l, TLS: certs.Public(), Token: token, Origins: []string{"https://studio.example"}, ReadGate: readGate, Streams: 2, MaxArchiveBytes: 1 << 20,
 		Ingest:      []string{"rtmps://origin.example:1936/live"},
@@ -174,14 +177,14 @@ func (w *origin) serve(db *kv.DB, m *rest.Metrics, cl cluster) {
 		Labels: labels, Audit: w.catalog, Events: w.events, Activity: w.activity, Statistics: w.statistics,
 		Webhooks: w.webhooks, Viewers: w.viewers(), Client: []byte("a package"), Accounts: w.accounts, Wallets: signers{},
 		Passkeys: w.passkeys(), Customers: directory, Viewings: w.viewings, Traces: traces,
-		Setup: &w.setup, Monitor: w.monitor(db, outbox), Mail: outbox, Cards: byCard, Losses: losses, Money: w.money,
+		Setup: &w.setup, Monitor: w.monitor(db, outbox), Mail: outbox, Logins: logins, Cards: byCard, Losses: losses, Money: w.money,
 		Replies: w.catalog, Uploads: w.uploads, Checks: w.checks(), Archive: w.archive, Inbox: w.inbox, Metrics: m})
 	must(t, err)
 	w.url = "https://" + l.Addr().String()
 	ctx, cancel := context.WithCancel(context.Background())
 	var wg sync.WaitGroup
 	for _, run := range []func(context.Context) error{server.Run, server.EndLapsed, directory.Run, w.inbox.Run, w.activity.Run, w.webhooks.Run,
-		func(ctx context.Context) error { return w.events.Follow(ctx, w.catalog) }} {
+		logins.Run, func(ctx context.Context) error { return w.events.Follow(ctx, w.catalog) }} {
 		wg.Go(func() {
 			if err := run(ctx); err != nil {
 				t.Error(err)
