@@ -213,3 +213,41 @@ test('a sale is confirmed with its price and wallet, and refuses the account of 
   assert.deepEqual((await studio.api('GET', `/v1/passes/${membership}/sales`)).sales, []);
   assert.deepEqual(studio.faults, []);
 });
+
+test('a new pass is delivered to email accounts, and an owner signs a customer out', async () => {
+  await page.goto(`${demo.origin}/#/passes`);
+  await studio.press('New pass');
+  await page.getByLabel('What is it called?').fill('Knots');
+  await see('That is custodial');
+  await studio.review('new-pass');
+  await studio.press('Create pass');
+  await studio.press('Turn email sign-in off');
+  await follow('Claim links');
+  await see('It is off');
+  const deliver = form.getByLabel('Deliver to their email accounts');
+  assert.equal(await deliver.count(), 0);
+  await studio.press('Turn email sign-in on');
+  await see(`${demo.origin}/account`);
+
+  await page.getByLabel('Email address or order number').fill('nina@yard.example');
+  await deliver.check();
+  await form.getByRole('button', { name: 'Deliver', exact: true }).click();
+  await see('nina@yard.example has the pass');
+  await page.getByText('Links for a whole list').click();
+  await page.getByLabel('One person or order on each line').fill('tom@yard.example\n1001');
+  await studio.press('Check the list');
+  await page.locator('.list-choices').getByLabel('Deliver to their email accounts').check();
+  await see('1 pass will go to an email account.');
+  await studio.review('deliver');
+  await download('Deliver, and download their links');
+  await order('tom@yard.example').getByText('Claimed by').waitFor();
+
+  await follow('Customers');
+  await follow('nina@yard.example');
+  await page.getByRole('list', { name: 'Passes' }).getByText('Email account').waitFor();
+  await studio.press('Sign out everywhere');
+  await studio.press('Sign them out');
+  await see('0 devices were signed out.');
+  await studio.review('customer-account');
+  assert.deepEqual(studio.faults, []);
+});

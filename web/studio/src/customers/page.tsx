@@ -16,7 +16,7 @@ import { useMay } from '../signin/who';
 import { ConfirmButton, Copy, EmptyState, Failed, Fault, Ring, Skeleton } from '../ui/bits';
 import { useAct, useLoad } from '../use';
 import { usePassNames } from './passnames';
-import { type Customer, type Holding, nameOf, stateOf } from './words';
+import { type Customer, type Holding, keptIn, nameOf, stateOf } from './words';
 
 const underWay = (c: Customer): boolean => c.passes.some((h) => stateOf(h)[0] === 'turn' && !h.detail);
 
@@ -53,7 +53,10 @@ export function CustomerPage({ id }: { id: string }): JSX.Element {
           )}
           <Viewings customer={c} />
         </div>
-        <Data customer={c} erased={reload} />
+        <div class="stack">
+          {c.passes.some((h) => h.in_account) && <Account id={id} />}
+          <Data customer={c} erased={reload} />
+        </div>
       </div>
     </>
   );
@@ -85,7 +88,7 @@ function PassLine({ holding: h, name, changed, startsOpen = false }: PassLinePro
   const source =
     h.source &&
     { gift: t('Gift'), sale: t('From a sale'), card: t('Paid by card'), link: h.order_id || t('Claim link') }[h.source];
-  const facts = [source, h.since && day(h.since), t('No. {id}', { id: h.token_id }), h.passkey && t('Passkey')];
+  const facts = [source, h.since && day(h.since), t('No. {id}', { id: h.token_id }), keptIn(h)];
   const canChange = useMay('videos:write') && !!h.pass_name && (!!h.order_id || h.state !== 'ended');
   return (
     <li class="pass-line">
@@ -175,6 +178,38 @@ function Viewings({ customer: { viewings = [] } }: { customer: Customer }): JSX.
         {viewings.length === 0 && <li class="pass-line soft">{t('Has not watched')}</li>}
       </ul>
     </>
+  );
+}
+
+function Account({ id }: { id: string }): JSX.Element | null {
+  const may = useMay('people:write');
+  const [devices, setDevices] = useState<number>();
+  const act = useAct();
+  const signOut = async (): Promise<void> => {
+    const path = `/v1/customers/${encodeURIComponent(id)}:signOut`;
+    setDevices((await call<Schemas['SignOutCustomerResponse']>('POST', path)).devices);
+  };
+  if (!may) return null;
+
+  return (
+    <section class="panel" aria-label={t('Email account')}>
+      <h2>{t('Email account')}</h2>
+      <p class="note up1">
+        {t('Whoever can read their email can sign in again. If their mailbox is stolen, replace their links.')}
+      </p>
+      <div class="up1">
+        <ConfirmButton
+          label={t('Sign out everywhere')}
+          question={t('Sign this customer out on all devices? Their videos stop, and they need a new code.')}
+          yes={t('Sign them out')}
+          does={() => void act.run(signOut)}
+        />
+      </div>
+      <p class="note up1" role="status">
+        {devices !== undefined && t('{n} devices were signed out.', { n: devices })}
+      </p>
+      <Fault error={act.error} />
+    </section>
   );
 }
 

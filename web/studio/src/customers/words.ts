@@ -15,6 +15,12 @@ export function nameOf(c: Customer): string {
   return c.name || c.email || c.passes.find((p) => p.order_id)?.order_id || (wallet ? short(wallet) : t('Erased'));
 }
 
+/** Where a pass is kept; empty for a wallet. An email account is a passkey's too, but the customer has no such passkey. */
+export function keptIn(h: Holding): string {
+  if (h.in_account) return t('Email account');
+  return h.passkey ? t('Passkey') : '';
+}
+
 function whyEnded({ reason }: Holding): string {
   const all: Record<NonNullable<Holding['reason']>, string> = {
     cancelled: t('Cancelled'),

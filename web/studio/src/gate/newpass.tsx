@@ -6,6 +6,7 @@ import { Fault, Ring } from '../ui/bits';
 import { t } from '../lang';
 import { saveBeforePublishing } from '../saving/unsaved';
 import { ChainChoice } from '../passes/chainchoice';
+import { CustodyNote, useNewEmailLogin } from '../passes/emaillogin';
 import type { Collection as Pass } from '../passes/pass';
 import { Validity } from '../passes/validity';
 import { useAct, useLoad } from '../use';
@@ -31,10 +32,11 @@ export function NewPass({ outcome, made }: { outcome: Outcome; made: (c: Conditi
   const [name, setName] = useState('');
   const [lasts, setLasts] = useState(0);
   const [chosen, setChosen] = useState<number>();
+  const emailLogin = useNewEmailLogin();
   const act = useAct();
   const make = async (publish: boolean): Promise<void> => {
     await saveBeforePublishing(); // first, or the next attempt would pay for a second pass
-    const wanted = { name: name.trim(), lasts_seconds: lasts, chain: chosen };
+    const wanted = { name: name.trim(), lasts_seconds: lasts, chain: chosen, email_login: emailLogin };
     const { chain, contract, name: called } = await deployed(await call<Pass>('POST', '/v1/passes', wanted));
     remember({ chain, address: contract, name: called, kind: 'erc721', chain_name: '' });
     made(condition({ kind: lasts ? 'erc5643' : 'erc721', chain, contract }), publish);
@@ -45,6 +47,7 @@ export function NewPass({ outcome, made }: { outcome: Outcome; made: (c: Conditi
       <input id="new-pass" value={name} required maxLength={60} onInput={(e) => setName(e.currentTarget.value)} />
       <Validity seconds={lasts} set={setLasts} />
       <ChainChoice chain={chosen} set={setChosen} />
+      {emailLogin && <CustodyNote />}
       <p class="note" role="status">{act.busy ? <><Ring is="turn" /> {t('Your pass is being written to the blockchain. This takes a few blocks.')}</> : t('It costs you nothing. You give or sell the passes afterwards.')}</p>
       <p class="buttons up1"><Finish creates outcome={outcome} disabled={act.busy || !name.trim()} finish={(publish) => void act.run(() => make(publish))} /></p>
       <Fault error={act.error} />

@@ -41,6 +41,7 @@ export function Links({ pass }: { pass: Pass }): JSX.Element {
     claim_links.some((l) => (stateOf(l)[0] === 'turn' && !l.detail) || (l.mail_state === 'waiting' && !l.mail_detail)),
   );
   const sendsMail = !!pass.sends_mail;
+  const canDeliver = sendsMail && pass.collection?.email_login === 'on';
   const { sent = 0, waiting = 0, refused = 0 } = list.data?.mail_counts ?? {};
   const may = useMay('videos:write');
   const links = list.data?.claim_links;
@@ -52,11 +53,29 @@ export function Links({ pass }: { pass: Pass }): JSX.Element {
       {may && (
         <section class="panel lower" aria-label={t('New claim link')}>
           <p class={lasts ? 'soft lower' : 'soft'}>
-            {t('Whoever opens a claim link first gets one pass. They keep it on a passkey or in a wallet.')}
+            {canDeliver
+              ? t(
+                  'Whoever opens a claim link first gets one pass. They keep it in an email account, on a passkey or in a wallet.',
+                )
+              : t('Whoever opens a claim link first gets one pass. They keep it on a passkey or in a wallet.')}
           </p>
           <Term usual={lasts} seconds={term} set={setTerm} />
-          <OneLink contract={pass.contract} lasts={lasts} term={term} sendsMail={sendsMail} made={list.reload} />
-          <LinksForList path={path} expires={lasts > 0} term={term} sendsMail={sendsMail} made={list.reload} />
+          <OneLink
+            contract={pass.contract}
+            lasts={lasts}
+            term={term}
+            sendsMail={sendsMail}
+            canDeliver={canDeliver}
+            made={list.reload}
+          />
+          <LinksForList
+            path={path}
+            expires={lasts > 0}
+            term={term}
+            sendsMail={sendsMail}
+            canDeliver={canDeliver}
+            made={list.reload}
+          />
         </section>
       )}
       <div class="part-head pass-head">

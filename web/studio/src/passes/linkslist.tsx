@@ -29,10 +29,21 @@ interface Props {
   /** How long a new pass is valid, in seconds; 0 for the time of the collection. */
   term: number;
   sendsMail: boolean;
+  canDeliver: boolean;
   made: () => void;
 }
 
-export function LinksForList({ path, expires, term, sendsMail, made }: Props): JSX.Element {
+/** The two buttons that carry out an import. They name all that it does. */
+function labelsFor({ renew, deliver }: Choices): { download: string; mail: string } {
+  if (renew && deliver) {
+    return { download: t('Renew, deliver, and download their links'), mail: t('Renew, deliver, and email them') };
+  }
+  if (renew) return { download: t('Renew, and download their links'), mail: t('Renew, and email their links') };
+  if (deliver) return { download: t('Deliver, and download their links'), mail: t('Deliver, and email them') };
+  return { download: t('Download their links'), mail: t('Email their links') };
+}
+
+export function LinksForList({ path, expires, term, sendsMail, canDeliver, made }: Props): JSX.Element {
   const [handed] = useState(takeHandedList);
   const [text, setText] = useState(typeof handed === 'string' ? handed : '');
   const [read, setRead] = useState<Read>();
@@ -89,6 +100,7 @@ export function LinksForList({ path, expires, term, sendsMail, made }: Props): J
             answer={read.answer}
             choices={read.choices}
             expires={expires}
+            canDeliver={canDeliver}
             choose={(choices) => send(read.source, choices)}
           />
         )}
@@ -99,7 +111,7 @@ export function LinksForList({ path, expires, term, sendsMail, made }: Props): J
         <LinksWarning text={read?.answer.warning} />
         {read && !needsProduct && (
           <>
-            {!isDone && <ListedPeople orders={read.answer.orders} />}
+            {!isDone && <ListedPeople orders={read.answer.orders} delivers={read.answer.accounts !== undefined} />}
             <ReadNotes notes={read.answer.notes} />
           </>
         )}
@@ -111,14 +123,20 @@ export function LinksForList({ path, expires, term, sendsMail, made }: Props): J
               disabled={act.busy || read.isStale}
               onClick={() => carryOut(read, false)}
             >
-              {read.choices.renew && !isDone ? t('Renew, and download their links') : t('Download their links')}
+              {labelsFor(isDone ? {} : read.choices).download}
             </button>
             {sendsMail && !act.busy && !read.isStale && read.answer.emails === undefined && (
               <ConfirmButton
-                label={read.choices.renew && !isDone ? t('Renew, and email their links') : t('Email their links')}
-                question={t(
-                  'Send each of these people their link? Whoever has used theirs, or was sent it before, gets no email.',
-                )}
+                label={labelsFor(isDone ? {} : read.choices).mail}
+                question={
+                  read.choices.deliver
+                    ? t(
+                        'Tell each of these people that the pass is in their account? Whoever was sent their link before gets no email.',
+                      )
+                    : t(
+                        'Send each of these people their link? Whoever has used theirs, or was sent it before, gets no email.',
+                      )
+                }
                 yes={t('Send the emails')}
                 does={() => carryOut(read, true)}
               />

@@ -12,6 +12,7 @@ import { Failed, Fault, Skeleton } from '../ui/bits';
 import { useAct, useLoad } from '../use';
 import { CardTroubles } from './cardorders';
 import { ChainChoice } from './chainchoice';
+import { CustodyNote, useNewEmailLogin } from './emaillogin';
 import { PassFigures } from './figures';
 import { Field, Picture, submit, useFollow } from './parts';
 import { type Collection, type Pass, type PassAt, pageOf, pathOf, type Schemas, same } from './pass';
@@ -148,9 +149,10 @@ function Create({ close }: { close: () => void }): JSX.Element {
   const [supply, setSupply] = useState('');
   const [lasts, setLasts] = useState(0);
   const [chain, setChain] = useState<number>();
+  const emailLogin = useNewEmailLogin();
   const act = useAct();
   const create = async (): Promise<void> => {
-    const wanted = { name, supply: Number(supply), lasts_seconds: lasts, chain };
+    const wanted = { name, supply: Number(supply), lasts_seconds: lasts, chain, email_login: emailLogin };
     go(pageOf(await call<Collection>('POST', '/v1/passes', wanted)));
   };
   return (
@@ -165,6 +167,7 @@ function Create({ close }: { close: () => void }): JSX.Element {
       />
       <Validity seconds={lasts} set={setLasts} />
       <ChainChoice chain={chain} set={setChain} />
+      {emailLogin && <CustodyNote />}
       <p class="buttons">
         <button type="submit" class="main" disabled={act.busy}>
           {t('Create pass')}

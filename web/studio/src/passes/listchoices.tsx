@@ -14,6 +14,8 @@ export interface Choices {
   statuses?: [string, boolean][];
   everyItem?: boolean;
   renew?: boolean | undefined;
+  /** The passes go straight into email accounts. */
+  deliver?: boolean;
 }
 
 export function queryOf(c: Choices, dryRun: boolean): URLSearchParams {
@@ -22,6 +24,7 @@ export function queryOf(c: Choices, dryRun: boolean): URLSearchParams {
     ['dry_run', String(dryRun)],
     ['every_item', String(!!c.everyItem)],
     ['renew', String(!!c.renew)],
+    ['deliver', c.deliver ? 'email' : 'link'],
     ...(c.products ?? []).map((name) => ['product', name]),
     ...(c.statuses ?? []).map(([name, taken]) => [taken ? 'include' : 'exclude', name]),
   ]);
@@ -31,10 +34,11 @@ interface Props {
   answer: ListAnswer;
   choices: Choices;
   expires: boolean;
+  canDeliver: boolean;
   choose: (choices: Choices) => void;
 }
 
-export function ListChoices({ answer, choices, expires, choose }: Props): JSX.Element {
+export function ListChoices({ answer, choices, expires, canDeliver, choose }: Props): JSX.Element {
   const { products = [], statuses = [] } = choices;
   const setProduct = (name: string, on: boolean): void =>
     choose({ ...choices, products: on ? [...products, name] : products.filter((other) => other !== name) });
@@ -84,6 +88,23 @@ export function ListChoices({ answer, choices, expires, choose }: Props): JSX.El
         <Check isOn={!!choices.renew} set={(renew) => choose({ ...choices, renew })}>
           {t('Renew the passes of the {n} people who have one', { n: holders })}
         </Check>
+      )}
+      {canDeliver && <DeliverChoice isOn={!!choices.deliver} set={(deliver) => choose({ ...choices, deliver })} />}
+    </div>
+  );
+}
+
+/** Asks whether passes go straight into email accounts. */
+export function DeliverChoice({ isOn, set }: Omit<CheckProps, 'children'>): JSX.Element {
+  return (
+    <div>
+      <Check isOn={isOn} set={set}>
+        {t('Deliver to their email accounts')}
+      </Check>
+      {isOn && (
+        <p class="note">
+          {t('They have nothing to claim. Each pass is created at once, and one that expires begins then.')}
+        </p>
       )}
     </div>
   );

@@ -10,12 +10,13 @@ type Listed = Schemas['ListedOrder'];
 
 const shownAtFirst = 10; // people
 
-export function summaryOf({ orders, csv, notes, emails }: ListAnswer): string {
+export function summaryOf({ orders, csv, notes, emails, accounts = 0 }: ListAnswer): string {
   const renewed = orders.filter((o) => o.renewed_until).length;
   if (csv) {
     return [
       emails === undefined && t('The links are in claim-links.csv.'),
       t('The same list gives the same links again.'),
+      accounts > 0 && t('{n} passes are being delivered to email accounts.', { n: accounts }),
       renewed > 0 && t('{n} passes are being renewed.', { n: renewed }),
     ]
       .filter(Boolean)
@@ -30,6 +31,7 @@ export function summaryOf({ orders, csv, notes, emails }: ListAnswer): string {
     .join(', ');
   return [
     first ? `${t('{n} people, beginning with {first}', { n: orders.length, first })}.` : t('Nobody was found.'),
+    accounts > 0 && t('{n} passes will go to email accounts.', { n: accounts }),
     known > 0 && t('{n} people have their link already.', { n: known }),
     withoutEmail > 0 && t('{n} people have no email address.', { n: withoutEmail }),
     leftOut > 0 && t('{n} rows are left out.', { n: leftOut }),
@@ -38,14 +40,15 @@ export function summaryOf({ orders, csv, notes, emails }: ListAnswer): string {
     .join(' ');
 }
 
-function gets({ state, paid_until: paid, renewed_until: renewed }: Listed): string {
+function gets({ state, email, paid_until: paid, renewed_until: renewed }: Listed, delivers: boolean): string {
   if (renewed) return t('A renewal until {day}', { day: day(renewed) });
   switch (state) {
     case undefined:
     case 'ended':
+      if (delivers && email) return t('The pass, in their email account');
       return paid ? t('A new link, valid until {day}', { day: day(paid) }) : t('A new link');
     case 'open':
-      return t('The same link');
+      return delivers && email ? t('The pass, unless their link was replaced') : t('The same link');
     case 'claiming':
     case 'claimed':
       return t('Nothing: has the pass');
@@ -55,7 +58,7 @@ function gets({ state, paid_until: paid, renewed_until: renewed }: Listed): stri
   return t('Nothing: the order is cancelled');
 }
 
-export function ListedPeople({ orders }: { orders: Listed[] }): JSX.Element | null {
+export function ListedPeople({ orders, delivers }: { orders: Listed[]; delivers: boolean }): JSX.Element | null {
   const [all, showAll] = useState(false);
   if (orders.length === 0) return null;
   const shown = all ? orders : orders.slice(0, shownAtFirst);
@@ -76,7 +79,7 @@ export function ListedPeople({ orders }: { orders: Listed[] }): JSX.Element | nu
                 <td>
                   <bdi>{main}</bdi> <span class="note">{others.join(' · ')}</span>
                 </td>
-                <td>{gets(o)}</td>
+                <td>{gets(o, delivers)}</td>
               </tr>
             );
           })}

@@ -8,6 +8,7 @@ import { moment } from '../format';
 import { t } from '../lang';
 import { Copy, Fault } from '../ui/bits';
 import { useAct } from '../use';
+import { DeliverChoice } from './listchoices';
 import { Field, submit } from './parts';
 import type { Schemas } from './pass';
 import { LinksWarning } from './payments';
@@ -53,12 +54,14 @@ async function orderOf(contract: string, typed: string): Promise<string> {
   return best?.order_id ?? typed;
 }
 
-function sentenceFor(link: Link): string {
+export function sentenceFor(link: Link, wasDelivered: boolean): string {
   const who = link.email ?? link.order_id;
   if (link.state === 'open' && link.mail_state === 'sent') return t('This link has been sent to {who}.', { who });
   if (link.state === 'open' && link.mail_state === 'waiting') return t('The link is being sent to {who}.', { who });
   if (link.state === 'open') return t('Send this link to {who}.', { who });
   if (isCancelled(link)) return t('The order of {who} was cancelled.', { who });
+  // A repeated request answers with the order as it is, which may have been claimed with a wallet.
+  if (wasDelivered && link.state !== 'failed') return t('{who} has the pass, or gets it in a moment.', { who });
   return t('{who} has used this order’s link. For a second pass, enter a new order number.', { who });
 }
 
@@ -68,21 +71,27 @@ interface Props {
   /** How long a new pass is valid, in seconds; 0 for `lasts`. */
   term: number;
   sendsMail: boolean;
+  canDeliver: boolean;
   made: () => void;
 }
 
-export function OneLink({ contract, lasts, term, sendsMail, made }: Props): JSX.Element {
+export function OneLink({ contract, lasts, term, sendsMail, canDeliver, made }: Props): JSX.Element {
   const [order, setOrder] = useState('');
   const [name, setName] = useState('');
   const [email, setEmail] = useState('');
+  const [deliver, setDeliver] = useState(false);
+  const [wasDelivered, setDelivered] = useState(false);
   const [link, setLink] = useState<Link>();
   const [renewed, setRenewed] = useState('');
   const act = useAct();
   const asksForEmail = order.trim() !== '' && !order.includes('@');
+  const delivers = canDeliver && deliver;
   const make = async (body: object): Promise<void> => {
     setLink(undefined);
     setRenewed('');
-    setLink(await call<Link>('POST', `/v1/passes/${contract}/claim_links`, body));
+    setDelivered(delivers);
+    const wanted = { ...body, ...(delivers && { deliver: 'email' }) };
+    setLink(await call<Link>('POST', `/v1/passes/${contract}/claim_links`, wanted));
     setOrder('');
     setName('');
     setEmail('');
@@ -110,10 +119,19 @@ export function OneLink({ contract, lasts, term, sendsMail, made }: Props): JSX.
     <form class="pass-form up2" onSubmit={submit(() => act.run(create))}>
       <Field label={t('Email address or order number')} value={order} set={setOrder} required maxLength={200} />
       <Field label={t('Name (optional)')} value={name} set={setName} maxLength={100} />
-      {asksForEmail && <Field label={t('Buyer’s email (optional)')} value={email} set={setEmail} maxLength={254} />}
+      {asksForEmail && (
+        <Field
+          label={delivers ? t('Buyer’s email') : t('Buyer’s email (optional)')}
+          value={email}
+          set={setEmail}
+          required={delivers}
+          maxLength={254}
+        />
+      )}
+      {canDeliver && <DeliverChoice isOn={deliver} set={setDeliver} />}
       <p class="buttons">
         <button type="submit" class="main" disabled={act.busy}>
-          {t('Create link')}
+          {delivers ? t('Deliver') : t('Create link')}
         </button>
         {sendsMail && (
           <button
@@ -121,14 +139,14 @@ export function OneLink({ contract, lasts, term, sendsMail, made }: Props): JSX.
             disabled={act.busy || !address}
             onClick={() => void act.run(() => create({ mail: address }))}
           >
-            {t('Send by email')}
+            {delivers ? t('Deliver, and email them') : t('Send by email')}
           </button>
         )}
       </p>
       <Fault error={act.error} />
       {link && (
         <div role="status">
-          <p class="note">{renewed || sentenceFor(link)}</p>
+          <p class="note">{renewed || sentenceFor(link, wasDelivered)}</p>
           {link.state === 'open' && <Copy text={link.url ?? ''} of={t('Claim link')} />}
           {isCancelled(link) && step(t('Give a new pass'), () => giveNewPass(link))}
           {seconds > 0 &&

@@ -12,6 +12,7 @@ import { Copy, EmptyState, Failed, Fault, Notice, Skeleton } from '../ui/bits';
 import { Choose } from '../ui/files';
 import { useAct, useLoad } from '../use';
 import { CardTroubles } from './cardorders';
+import { EmailLogin } from './emaillogin';
 import { Holders } from './holders';
 import { Links } from './links';
 import { about } from './list';
@@ -97,6 +98,9 @@ export function PassPage({ id, part }: { id: string; part: string }): JSX.Elemen
             path={pathOf(pass, '/offer')}
             note={t('If you sell this pass elsewhere, strangers are sent there from all its videos, also later ones.')}
           />
+          {pass.collection && (
+            <EmailLogin collection={pass.collection} sendsMail={!!pass.sends_mail} changed={reload} />
+          )}
           {pass.sends_mail && pass.collection && <Recovery collection={pass.collection} changed={reload} />}
           <Videos pass={pass} />
         </div>
