@@ -345,7 +345,7 @@ suites:
     run: FROM=$EACH go test -vet=off -json -parallel 4 -timeout 30m -count=1 ./test/release/upgrade
 
   - name: test-shop-model
-    about: N=2000 random histories of two years of sales by card, starting with SEED, against an independent ledger; three planted faults
+    about: N=2000 random histories of two years of sales by card, starting with SEED, against an independent ledger; four planted faults
     tier: test-all
     needs: [setup]
     machine: shared

@@ -45,11 +45,18 @@ type otherPass struct {
 }
 
 type accountRequest struct {
-	Passes bool `json:"passes"`
+	Passes bool   `json:"passes"`
+	Return string `json:"return"` // the page that the request's will lead to
 }
 
-// readAccount answers POST /v1/account:read {passes}.
+// readAccount answers POST /v1/account:read {passes, return}.
 func (s *Handlers) readAccount(w http.ResponseWriter, r *http.Request, in accountRequest) error {
+	if in.Return != "" {
+		if err := s.Logins.CheckReturn(r.Context(), in.Return); err != nil {
+			return err
+		}
+	}
+
 	who, err := s.Logins.SessionOf(customerCookieOf(r))
 	if errors.Is(err, emaillogin.ErrSignedOut) {
 		return rest.Send(w, http.StatusOK, accountBody{})

@@ -89,6 +89,12 @@ func (s *Service) SignIn(ctx context.Context, who Session, to Destination) (Logi
 	return Login{Host: page.Host, Message: message, Signature: "0x" + hex.EncodeToString(signed.Signature())}, nil
 }
 
+// CheckReturn fails unless a URL is that of an edge's page.
+func (s *Service) CheckReturn(ctx context.Context, page string) error {
+	_, err := s.checkDestination(ctx, Destination{URL: page})
+	return err
+}
+
 func (s *Service) checkDestination(ctx context.Context, to Destination) (*url.URL, error) {
 	refusal := fault.At("origin/shop/emaillogin.SignIn", fault.Forbidden, "/return", "this page does not belong to the site")
 	page, err := url.Parse(to.URL)

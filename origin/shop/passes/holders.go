@@ -21,8 +21,10 @@ type Holder struct {
 	Wallet  model.Wallet `json:"wallet"`
 	Name    string       `json:"name,omitempty"`
 	Passkey bool         `json:"passkey,omitempty"` // the wallet is the account of one
-	Source  Source       `json:"source,omitempty"`
-	Order   string       `json:"order_id,omitempty"`
+	// InAccount says that the wallet is an email account, and so that the origin has that passkey.
+	InAccount bool   `json:"in_account,omitempty"`
+	Source    Source `json:"source,omitempty"`
+	Order     string `json:"order_id,omitempty"`
 	// State is arriving, failed, held, expired, renewing, taking_back or gone.
 	State   string    `json:"state"`
 	Detail  string    `json:"detail,omitempty"` // why its last transaction waits or failed
@@ -50,7 +52,12 @@ func (s Holders) Of(contract model.Address, indexed []model.Holding) ([]Holder, 
 		h.Wallet = held.Wallet
 		all[held.Token] = h
 	}
-	return slices.Collect(maps.Values(all)), nil
+
+	holders := slices.Collect(maps.Values(all))
+	for i, h := range holders {
+		holders[i].InAccount = c.accounts[h.Wallet]
+	}
+	return holders, nil
 }
 
 // isListed is false for a gift whose number a stranger had, unless the origin has changed that stranger's pass.

@@ -2,7 +2,7 @@
 // pop-ups, so those are set back here.
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readdirSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { setPriority, tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -42,7 +42,8 @@ const engines = {
     const profile = join(home, 'profile');
     await mkdir(profile);
     execFileSync('certutil', ['-N', '--empty-password', '-d', `sql:${profile}`]);
-    execFileSync('certutil', ['-A', '-n', 'demo', '-t', 'C,,', '-i', demo.ca, '-d', `sql:${profile}`]);
+    for (const [i, input] of readFileSync(demo.ca, 'utf8').split(/(?=-----BEGIN)/).entries())
+      execFileSync('certutil', ['-A', '-a', '-n', `ca-${i}`, '-t', 'C,,', '-d', `sql:${profile}`], { input });
     const ports = ['--port', port, '--marionette-port', port + 1, '--websocket-port', port + 2];
     run(process.env.GECKODRIVER, ports, { MOZ_REMOTE_SETTINGS_DEVTOOLS: '1' });
     const options = { binary: '/usr/bin/firefox-esr', args: ['-headless', '-profile', profile], prefs: firefoxPrefs };
@@ -57,18 +58,18 @@ const engines = {
     const binary = readdirSync('/usr/lib').map((d) => `/usr/lib/${d}/webkit2gtk-4.1/MiniBrowser`).find(existsSync);
     const rules = ['--autoplay-policy=allow-without-sound', '--enable-itp', '--cookies-policy=no-third-party'];
     // Its driver ignores a SOCKS proxy among the capabilities.
-    const network = [`--proxy=socks5://${proxy.socksProxy}`, ...proxy.noProxy.map((host) => `--ignore-host=${host}`)];
+    const network = proxy ? [`--proxy=socks5://${proxy.socksProxy}`, ...proxy.noProxy.map((host) => `--ignore-host=${host}`)] : [];
     const args = ['--automation', ...rules, ...network];
     return { acceptInsecureCerts: true, 'webkitgtk:browserOptions': { binary, args } };
   },
 
   async chromium({ demo, home, port, run, proxy }) {
-    run('chromedriver', [`--port=${port}`]);
+    run('chromedriver', [`--port=${port}`], demo.home && { HOME: demo.home });
     const { args } = launch({ ...demo, protocol: 'h2', rules: [siteRule], flags: [cookieFlag] });
     const own = ['--headless', `--user-data-dir=${join(home, 'profile')}`];
     const options = { binary: executablePath, args: [...args, ...own], excludeSwitches: ['disable-popup-blocking'] };
-    const noProxy = ['<-loopback>', ...proxy.noProxy]; // without the first, loopback is always direct
-    return { proxy: { ...proxy, noProxy }, 'goog:chromeOptions': options };
+    // Without "<-loopback>", loopback is always direct.
+    return { proxy: proxy && { ...proxy, noProxy: ['<-loopback>', ...proxy.noProxy] }, 'goog:chromeOptions': options };
   },
 };
 
@@ -82,10 +83,11 @@ function lowerPriority(pid) {
 
 /**
  * Opens a browser that ends with the test. With `mobile`, its requests to the edges pass through `browser.network`, and
- * Firefox cannot use HTTP/3. With `lowPriority`, it gets only the processor time that the servers leave.
+ * Firefox cannot use HTTP/3. With `lowPriority`, it gets only the processor time that the servers leave. For a
+ * site in a network namespace, which has a `home` as in chromium.mjs, the browser connects directly.
  */
-export async function openBrowser(t, demo, { mobile = false, lowPriority = false } = {}) {
-  const home = await mkdtemp(join(tmpdir(), `streamgate-${engine}-`));
+export async function openBrowser(t, demo, { mobile = false, lowPriority = false, name = engine } = {}) {
+  const home = await mkdtemp(join(tmpdir(), `streamgate-${name}-`));
   const { base, release } = await reservePorts();
   const network = await Network.start();
   const processes = [];
@@ -114,11 +116,11 @@ export async function openBrowser(t, demo, { mobile = false, lowPriority = false
   });
 
   const noProxy = mobile ? [] : ['localhost', '127.0.0.1', 'blog.localhost'];
-  const proxy = { proxyType: 'manual', socksProxy: network.address, socksVersion: 5, noProxy };
-  const capabilities = await engines[engine]({ demo, home, port: base, run, proxy });
+  const proxy = demo.home ? undefined : { proxyType: 'manual', socksProxy: network.address, socksVersion: 5, noProxy };
+  const capabilities = await engines[name]({ demo, home, port: base, run, proxy });
   browser = await Browser.connect(`http://127.0.0.1:${base}`, capabilities);
   await browser.resize(1280, 800);
-  return Object.assign(browser, { network, freeze: () => signal('SIGSTOP'), thaw: () => signal('SIGCONT') });
+  return Object.assign(browser, { name, network, freeze: () => signal('SIGSTOP'), thaw: () => signal('SIGCONT') });
 }
 
 // Without a handler, the process would end without its exit event, and leave the browsers running.

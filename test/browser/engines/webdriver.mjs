@@ -125,7 +125,7 @@ export class Browser {
   async screenshot(name) {
     // WebKit returns what it has painted last.
     await this.run(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(done, 300)))));
-    const path = await artifact(`${process.env.ENGINE}-${name}.png`);
+    const path = await artifact(`${this.name}-${name}.png`);
     await writeFile(path, Buffer.from(await this.read('screenshot'), 'base64'));
     return path;
   }

@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
 # Runs each scenario NAME.test.mjs on a fresh server of its own, which has only the package; see fixture.mjs.
 # Arguments are the names of scenarios or benchmarks. Needs root on Debian, and `make build`.
-#   PGO=off    build the package in seconds, without optimization
-#   REUSE=yes  install the package of the last run
+#   PGO=off                 build the package in seconds, without optimization
+#   ENGINES=firefox,webkit  only these, in a scenario for all browsers
+#   REUSE=yes               install the package of the last run
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 here=test/release/setup
@@ -15,6 +16,9 @@ done
 [ $# -gt 0 ] || files=("$here"/*.test.mjs)
 
 . test/release/deploy/prepare.sh
+if grep -q engines/launch.mjs "${files[@]}"; then
+	cd test/browser/engines && . ./install.sh && cd "$OLDPWD"
+fi
 export built=$PWD/test/artifacts/setup
 S3_SERVER=$(test/harness/s3test/install.sh)
 export S3_SERVER

@@ -6361,6 +6361,8 @@ export interface components {
             expires_at?: string;
             /** @description The wallet is the account of a passkey. */
             passkey?: boolean;
+            /** @description The wallet is an email account, whose passkey the origin holds. */
+            in_account?: boolean;
         };
         /** @description A page of passes. */
         ListPassHoldersResponse: {
@@ -15854,6 +15856,8 @@ export interface operations {
                 "application/json": {
                     /** @description also list its passes */
                     passes?: boolean;
+                    /** @description a URL to check: the answer is 403 unless it is that of an edge's page */
+                    return?: string;
                 };
             };
         };
@@ -15899,7 +15903,19 @@ export interface operations {
                 };
                 content: {
                     "application/json": {
-                        payments?: Record<string, unknown>[];
+                        payments?: {
+                            pass_name: string;
+                            /** @description such as 9.50 EUR */
+                            amount: string;
+                            /** @enum {string} */
+                            every?: "month" | "year";
+                            /** Format: date-time */
+                            paid_at: string;
+                            /** @description the amount that was paid back */
+                            refunded?: string;
+                            /** @description a page at Stripe */
+                            receipt_url?: string;
+                        }[];
                     };
                 };
             };

@@ -5,6 +5,7 @@ import type { Player } from './playback/player';
 import type { Store } from './state';
 import type { FilmPlayer } from './trailer/play';
 import type { Wallet } from './signin/wallets';
+import type { Choice } from './ui/choice';
 
 /** What the player knows about the video. Its gate names the chain to sign in on. */
 export interface About {
@@ -25,6 +26,9 @@ export interface LoginControl {
   offer(): void;
   /** Whether the viewer has signed in with a passkey, or is expected to. */
   readonly usesPasskey: boolean;
+  /** Whether the viewer has signed in by email. */
+  readonly usesEmail: boolean;
+  readonly email: { choice(isRefused: boolean): Choice | undefined };
   walletOf(account: string): Promise<Wallet | undefined>;
 }
 

@@ -31,6 +31,7 @@ export type Ways =
   | 'link' // the same as wallets, for the viewer's account at the site around the player
   | 'passkey' // the viewer is known to have one
   | 'passkey-failed' // the browser gave none
+  | 'email' // an email account, or the others
   | 'either' // a passkey or a wallet: nothing is known about the viewer
   | 'free' // a free pass, on a new passkey
   | 'buy' // a wallet to buy a pass with, in a browser that has none

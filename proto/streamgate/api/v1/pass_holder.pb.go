@@ -40,7 +40,9 @@ type PassHolder struct {
 	// Only read for collections that were made here.
 	ExpiresAt *timestamppb.Timestamp `protobuf:"bytes,8,opt,name=expires_at,json=expiresAt,proto3,oneof" json:"expires_at,omitempty"`
 	// The wallet is the account of a passkey.
-	Passkey       *bool `protobuf:"varint,9,opt,name=passkey,proto3,oneof" json:"passkey,omitempty"`
+	Passkey *bool `protobuf:"varint,9,opt,name=passkey,proto3,oneof" json:"passkey,omitempty"`
+	// The wallet is an email account, whose passkey the origin holds.
+	InAccount     *bool `protobuf:"varint,10,opt,name=in_account,json=inAccount,proto3,oneof" json:"in_account,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -134,6 +136,13 @@ func (x *PassHolder) GetExpiresAt() *timestamppb.Timestamp {
 func (x *PassHolder) GetPasskey() bool {
 	if x != nil && x.Passkey != nil {
 		return *x.Passkey
+	}
+	return false
+}
+
+func (x *PassHolder) GetInAccount() bool {
+	if x != nil && x.InAccount != nil {
+		return *x.InAccount
 	}
 	return false
 }
@@ -669,7 +678,7 @@ var File_streamgate_api_v1_pass_holder_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_pass_holder_proto_rawDesc = "" +
 	"\n" +
-	"#streamgate/api/v1/pass_holder.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xd6\x03\n" +
+	"#streamgate/api/v1/pass_holder.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\x89\x04\n" +
 	"\n" +
 	"PassHolder\x12\x19\n" +
 	"\btoken_id\x18\x01 \x01(\tR\atokenId\x12%\n" +
@@ -682,14 +691,18 @@ const file_streamgate_api_v1_pass_holder_proto_rawDesc = "" +
 	"\x06detail\x18\a \x01(\tH\x03R\x06detail\x88\x01\x01\x12>\n" +
 	"\n" +
 	"expires_at\x18\b \x01(\v2\x1a.google.protobuf.TimestampH\x04R\texpiresAt\x88\x01\x01\x12\x1d\n" +
-	"\apasskey\x18\t \x01(\bH\x05R\apasskey\x88\x01\x01B\a\n" +
+	"\apasskey\x18\t \x01(\bH\x05R\apasskey\x88\x01\x01\x12\"\n" +
+	"\n" +
+	"in_account\x18\n" +
+	" \x01(\bH\x06R\tinAccount\x88\x01\x01B\a\n" +
 	"\x05_nameB\t\n" +
 	"\a_sourceB\v\n" +
 	"\t_order_idB\t\n" +
 	"\a_detailB\r\n" +
 	"\v_expires_atB\n" +
 	"\n" +
-	"\b_passkey\"\x86\x02\n" +
+	"\b_passkeyB\r\n" +
+	"\v_in_account\"\x86\x02\n" +
 	"\x16ListPassHoldersRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12\x14\n" +

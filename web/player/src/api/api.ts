@@ -89,6 +89,8 @@ export interface VideoFacts {
   passkey_domain?: string;
   /** The origin's page for lost links and passkeys. */
   recovery_url?: string;
+  /** The origin's page for signing in by email. */
+  account_page?: string;
   /** Some customers have their passes on passkeys of an earlier domain. */
   site_moved?: boolean;
   /** It is announced: absent.ts counts down to it. */

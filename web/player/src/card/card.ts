@@ -71,7 +71,8 @@ export class Card {
     this.prices.complete();
 
     const passkey = this.parts.login.usesPasskey;
-    if (refused) this.panels?.refused(p, needs, refused.more, passkey);
+    const email = this.parts.login.usesEmail;
+    if (refused) this.panels?.refused(p, needs, refused.more, passkey, email);
     else if (cutOff) this.panels?.cutOff(p, needs, passkey);
     else this.panels?.clear();
 
@@ -100,7 +101,7 @@ export class Card {
       shown = [...refused.main, ...(isTV() ? Object.values(refused.more).flat() : [])]; // a remote control cannot unfold
     else if (cutOff) shown = cutOffActions(this.parts, this.buyAgain.isPossible());
     const isOffered = shown.some((c) => /^(offer|get-pass|free-pass|another-pass)/.test(c.action));
-    const { title, text } = textOf(p, { audience, at: this.at, passkey, isOffered, ...(needs && { needs }) });
+    const { title, text } = textOf(p, { audience, at: this.at, passkey, email, isOffered, ...(needs && { needs }) });
     const missing = refused && p.refusal ? missingText(offerAfter(this.parts, p.refusal)) : '';
     return { title, text: together(text, missing), choices: shown };
   }

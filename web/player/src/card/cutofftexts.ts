@@ -16,6 +16,8 @@ export interface Context {
   at?: number;
   /** Whether the viewer has signed in with a passkey. */
   passkey?: boolean;
+  /** Whether that is the one of an email account. */
+  email?: boolean;
   /** Whether the card has a button that leads to a pass. */
   isOffered?: boolean;
 }
@@ -26,7 +28,7 @@ export const isBurnt = (transfer: Transfer | undefined): boolean =>
 
 export function revokedText(
   p: Page,
-  { audience = '', needs, at = 0, passkey, isOffered }: Context,
+  { audience = '', needs, at = 0, passkey, email, isOffered }: Context,
 ): { title: string; text: string } {
   if (p.reason === offSite)
     return {
@@ -37,7 +39,8 @@ export function revokedText(
   const again = p.waits
     ? t('Once you may watch again, the video starts here by itself.')
     : t('Once you may watch again, the video continues from {position}.', position);
-  const unmet = passkey ? t('This passkey does not meet the new rule.') : t('This wallet does not meet the new rule.');
+  const holder = passkey ? t('This passkey does not meet the new rule.') : t('This wallet does not meet the new rule.');
+  const unmet = email ? t('{sentence}.', { sentence: t('This account has no valid pass for this video') }) : holder;
   if (p.reason === gateChanged)
     return {
       title: t('The creator changed who may watch'),

@@ -40,10 +40,16 @@ export class Panels {
     this.show([], []);
   }
 
-  refused(p: Page, needs: Needs | undefined, { passes, accounts, check }: MoreChoices, passkey: boolean): void {
+  refused(
+    p: Page,
+    needs: Needs | undefined,
+    { passes, accounts, check }: MoreChoices,
+    passkey: boolean,
+    email = false,
+  ): void {
     const holder = passkey ? t('What this passkey holds') : t('What this wallet holds');
     const holds = panel(
-      p.refusal?.rules ? holder : t('The proof'),
+      p.refusal?.rules ? (email ? t('Your passes') : holder) : t('The proof'),
       make('ul', { id: 'holds' }, ...requirements(p)),
       buttons([...check, ...saveAction(p)]),
       this.detailsOf(p, needs, passkey),

@@ -22,7 +22,7 @@ export const endOf = (r: Refusal | undefined): string | undefined =>
   r?.rules?.flatMap((x) => (x.rule === 'erc5643' && x.ended_at ? [x.ended_at] : [])).sort().at(-1);
 
 /** Why the gate refuses this wallet, and what the viewer can do now. */
-export function deniedText(p: Page, { audience = '', passkey, isOffered }: Context): { title: string; text: string } {
+export function deniedText(p: Page, { audience = '', passkey, email, isOffered }: Context): { title: string; text: string } {
   const { pending, rules = [] } = p.refusal ?? {};
   const sales = salesOf(p.refusal) ?? [];
   if (pending) return { title: refusedTitle(p.refusal), text: t('The video starts by itself once the pass is confirmed.') };
@@ -40,9 +40,11 @@ export function deniedText(p: Page, { audience = '', passkey, isOffered }: Conte
     return { title: endedText(endedAt), text: together(limit, next) };
   }
   if (passkey) {
-    const title = t('This passkey has no valid pass for this video');
+    const title = email
+      ? t('This account has no valid pass for this video')
+      : t('This passkey has no valid pass for this video');
     if (isOffered) return { title, text: audience };
-    const noSale = open && !isFree(open) ? t('A passkey cannot pay for one.') : '';
+    const noSale = open && !isFree(open) && !email ? t('A passkey cannot pay for one.') : '';
     const next = t('If you have a claim link, open it. Otherwise, ask whoever gives out the passes.');
     return { title, text: together(audience, noSale, next) };
   }

@@ -7,6 +7,7 @@ import { missingText, planLinks, withCaveat } from '../pass/plans';
 import { known } from '../passkey/known';
 import type { Parts } from '../parts';
 import { audienceText } from '../pass/rule';
+import { emailAccount } from '../signin/emailstate';
 import { clock } from '../text/clock';
 import { together } from '../text/words';
 
@@ -49,7 +50,7 @@ export function teaser(parts: Parts): HTMLElement[] {
 /** Whether the creator's shop is the next step: only it has passes, and this browser has never signed in. */
 export function leadsToShop({ about }: Parts): boolean {
   const offer = about.facts?.offer;
-  const isNew = !known() && !comesWithPass() && !withStorage((s) => s.getItem(lastWay));
+  const isNew = !known() && !emailAccount() && !comesWithPass() && !withStorage((s) => s.getItem(lastWay));
   return !!offer?.link && openSales(offer).length === 0 && isNew;
 }
 

@@ -68,6 +68,8 @@ function signInText({ wallet, ways, detail }: Page): { title: string; text: stri
       return { title: t('Sign in to watch'), text: t('Your passkey asks for your fingerprint, face or screen lock.') };
     case 'passkey-failed':
       return { title: t('Sign in to watch'), text: detail };
+    case 'email':
+      return { title: t('Sign in to watch'), text: t('Use the email address that you ordered with.') };
     case 'free':
       return { title: t('Get a free pass to watch'), text: t('A passkey signs you in with your fingerprint, face or screen lock. You need no password or app.') };
     case 'buy':

@@ -1,5 +1,7 @@
-// The page /buy?sale=ID: a passkey or a wallet first, and then Stripe's Checkout. So a buyer who pays and closes the tab
-// still gets the pass.
+// The page /buy?sale=ID: an email account, a passkey or a wallet first, and then Stripe's Checkout. So a buyer who pays
+// and closes the tab still gets the pass.
+import { explain as explainForAccount, fieldOf, toAccount } from '../account/api';
+import { Buyer } from '../account/buyer';
 import { Problem } from '../api/api';
 import { words } from '../api/errors';
 import { lacksPasskeys } from '../browser/inapp';
@@ -16,7 +18,7 @@ import type { Choice } from '../ui/choice';
 import { make } from '../ui/dom';
 import { Checkouts, ownPass, type Price, readSale, type Sale } from './checkout';
 import { addressForm, type Chosen, hasTyped, walletChoices, watchWallets } from './destination';
-import { credentialOf } from './link';
+import { credentialOf, video } from './link';
 import { Member, takeLink } from './member';
 import { caveatsOf, otherPlansOf } from './otherplans';
 import { whenAvailable } from './retry';
@@ -34,10 +36,11 @@ class BuyPage {
   /** The secret of the buyer's link, if this browser knows one. */
   private ownLink = '';
   private member: Member | undefined;
+  private readonly buyer = new Buyer();
 
   constructor(private sale: Sale) {
     this.price = sale.prices.find((p) => p.sale === query.get('sale')) ?? sale.prices[0];
-    this.checkouts = new Checkouts(sale.contract);
+    this.checkouts = new Checkouts(sale.contract, sale.email_login);
   }
 
   async start(handedOver: string): Promise<void> {
@@ -47,12 +50,62 @@ class BuyPage {
     const earlier = await this.checkouts.earlier();
     if (earlier.isUnseen) return this.checkouts.follow();
 
-    this.ownLink = handedOver || earlier.link;
-    const member = await Member.of(this.ownLink, this.sale);
+    if (this.sale.email_login) await this.buyer.read(true);
+    await this.useLink(handedOver || this.linkInAccount() || earlier.link);
+    const { member } = this;
     if (this.price && member?.has(this.price)) this.price = this.sale.prices.find((p) => !member.has(p)) ?? this.price;
-    this.member = member;
     this.busy = false;
     this.draw();
+
+    if (this.price && this.sale.email_login && this.buyer.awaited)
+      await this.payByEmail(this.price, this.buyer.awaited);
+  }
+
+  private async useLink(link: string): Promise<void> {
+    this.ownLink = link;
+    this.member = await Member.of(link, this.sale);
+  }
+
+  /** The link of the account's newest pass of this collection, if it has one. */
+  private linkInAccount(): string {
+    return this.buyer.account?.passes?.find((p) => p.contract === this.sale.contract)?.link_secret ?? '';
+  }
+
+  /** The code comes first, so that nobody pays for a mistyped address, or twice. */
+  private async payByEmail(price: Price, email: string): Promise<void> {
+    if (this.busy) return;
+    let goesOn = true;
+    if (!this.buyer.account) {
+      this.busy = true;
+      view.problem = '';
+      show('turn', t('One moment'));
+
+      const next = `/buy?${new URLSearchParams({ sale: price.sale, ...(video && { video }) })}`;
+      goesOn = await this.buyer.signIn(email, next, true).catch((e: unknown) => {
+        view.problem = explainForAccount(e);
+        return false;
+      });
+      if (this.buyer.account) await this.useLink(this.linkInAccount());
+      if (goesOn && this.member?.isRunning) view.problem = t('You are already a member. Nothing was charged.');
+      this.busy = false;
+      goesOn &&= !this.member?.isRunning; // they must first read what a change of plan means
+    }
+
+    if (goesOn) await this.pay(price, async () => toAccount);
+    else this.draw();
+  }
+
+  private showOwned(): void {
+    const [first] = this.buyer.account?.passes?.find((p) => p.contract === this.sale.contract)?.videos ?? [];
+    const watch = first && { label: 'Watch', action: 'watch', href: `${first.url}#email`, run: () => undefined };
+    const account = { label: 'Your account', action: 'account', href: '/account', run: () => undefined };
+    const text =
+      this.refusal === '/pass'
+        ? t('Nothing was charged, and this device is signed in.')
+        : t('It was ordered with this address before. Nothing was charged. Your account shows where it is.');
+
+    view.problem = '';
+    show('in', t('You already have this pass.'), note(text), choices(watch ? [watch, account] : [account]));
   }
 
   private draw(): void {
@@ -62,7 +115,7 @@ class BuyPage {
     const theirs = [...moved, ...this.status(), secondary(ownPass(this.ownLink))];
 
     // On a new phone, a customer looks like a stranger, and would otherwise pay again with a new passkey.
-    const further = [...lostLink(), ...otherPlansOf(sale)];
+    const further = [...(this.buyer.account ? [] : lostLink()), ...otherPlansOf(sale)];
     if (!price || sale.paused) {
       const over =
         sale.videos === 'gone' ? t('This pass is not on sale while it has no videos.') : t('This sale has ended.');
@@ -102,8 +155,11 @@ class BuyPage {
       return make('label', {}, radio, make('span', {}, make('b', {}, priceText(p)), ' ', about(p)));
     };
 
+    const bound = this.sale.email_login
+      ? t('It cannot be resold.')
+      : t('It stays on your passkey, and cannot be resold.');
     const remarks = together(
-      price.no_resale ? t('It stays on your passkey, and cannot be resold.') : '',
+      price.no_resale ? bound : '',
       t('The seller can take the pass back, for example after a refund.'),
     );
     const paysElsewhere = this.sale.overlaps?.some((o) => o.renews);
@@ -137,12 +193,26 @@ class BuyPage {
     const passkeys = this.passkeyChoices(price);
     const otherWays = (open: boolean, ...content: Node[]): Node[] =>
       content.length > 0 ? [fold(t('Other ways to get it'), open || hasTyped(), ...content)] : [];
+    if (this.sale.email_login) {
+      const usable = lacksPasskeys() ? [] : passkeys;
+      const labels = { known: t('Continue to payment'), unknown: t('Continue') };
+      const redraw = (): void => void this.useLink('').then(() => this.draw());
+      const hasPasskey = usable.length > 0 && !!known() && !this.buyer.account;
+      return [
+        ...(hasPasskey ? [this.member ? secondary(usable.slice(0, 1)) : choices(usable.slice(0, 1))] : []),
+        ...this.buyer.way(labels, (email) => void this.payByEmail(price, email), redraw, !hasPasskey && !this.member),
+        note(t('You pay on Stripe’s page, and come back here.')),
+        ...otherWays(view.triesElsewhere, secondary([...usable.slice(hasPasskey ? 1 : 0), ...wallets]), ...byAddress),
+      ];
+    }
+
     const needsBrowser = lacksPasskeys() || passkeys.length === 0;
     if (this.sale.passkey_domain && needsBrowser && wallets.length === 0) {
+      const byLink = (): void => void this.pay(price, async () => ({ deliver: 'link' }));
       return [
-        note(t('Passkeys do not work in this browser. Copy the link, and paste it into Safari or Chrome.')),
-        linkToCopy(true),
-        ...otherWays(false, ...(passkeys.length > 0 ? [secondary(passkeys)] : []), ...byAddress),
+        choices([{ label: 'Continue to payment', action: 'by-link', run: byLink }]),
+        note(t('After paying, you get a link. Open it in Safari or Chrome to watch.')),
+        ...otherWays(false, linkToCopy(), ...(passkeys.length > 0 ? [secondary(passkeys)] : []), ...byAddress),
       ];
     }
     const all = known() ? [...passkeys, ...wallets] : [...wallets, ...passkeys];
@@ -187,10 +257,17 @@ class BuyPage {
     try {
       to = await recipient(); // first, because a passkey's prompt must follow the press at once
       if (!(await this.hasNewCaveat(price, to)))
-        return await this.checkouts.start(price.sale, to, this.member?.link ?? '');
+        return await this.checkouts.start(
+          price.sale,
+          to,
+          this.member?.link ?? '',
+          to === toAccount || !!this.member?.isInAccount,
+        );
       view.problem = t('Nothing was charged yet. Read this first, and continue if you still want the pass.');
     } catch (e) {
-      this.refusal = (e instanceof Problem && (e.refusal as { field?: string } | undefined)?.field) || '';
+      this.refusal = fieldOf(e);
+      if (to === toAccount && ['/pass', '/address'].includes(this.refusal)) return this.showOwned();
+      if (e instanceof Problem && e.status === 401) this.buyer.account = undefined;
       view.problem = this.explain(e);
       view.triesElsewhere = e instanceof PasskeyError && e.triesElsewhere;
       if (e instanceof Problem && e.status === 409) this.passkey = undefined; // they may want another
@@ -212,6 +289,7 @@ class BuyPage {
 
   private explain(e: unknown): string {
     if (!(e instanceof Problem)) return words(e);
+    if (e.status === 401) return explainForAccount(e);
     const byField: Record<string, string> = {
       '/wallet': t('This is not a wallet’s address. Copy it again.'),
       '/sale': t('This sale has ended.'),

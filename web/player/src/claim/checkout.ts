@@ -26,6 +26,8 @@ export interface Sale {
   test?: boolean;
   portal_url?: string;
   passkey_domain?: string;
+  /** It can be bought for an email account. */
+  email_login?: boolean;
   site_moved?: boolean;
   videos?: 'none_yet' | 'gone';
   plans?: Plan[];
@@ -49,6 +51,8 @@ interface Kept {
   seen?: boolean;
   /** The secret of the link with which a member has begun it. */
   replaces?: string;
+  /** Its pass is in an email account, which knows its link for as long as this device is signed in. */
+  byEmail?: boolean;
 }
 
 const api = new Api();
@@ -81,8 +85,13 @@ function keep(one: Kept): void {
 
 const linkTo = (secret: string): string => `/claim${video && `?${new URLSearchParams({ video })}`}#${secret}`;
 
-const signInLater = (): HTMLElement =>
-  note(t('Your pass goes to the passkey or wallet that you chose. Go back to the video, and sign in with it.'));
+function showThanks(hasAccounts: boolean): void {
+  const account = { label: 'Your account', action: 'account', href: '/account', run: () => undefined };
+  const text = hasAccounts
+    ? t('Your pass arrives in a moment. To watch, sign in the way you did when you ordered.')
+    : t('Your pass goes to the passkey or wallet that you chose. Go back to the video, and sign in with it.');
+  show('in', t('Thank you'), note(text), choices(hasAccounts ? [account] : []), ...lostLink());
+}
 
 export const ownPass = (link: string | undefined): Choice[] =>
   link ? [{ label: t('Go to your pass'), action: 'own', href: linkTo(link), run: () => undefined }] : [];
@@ -93,7 +102,10 @@ function showDuplicate(link: string | undefined): void {
 }
 
 export class Checkouts {
-  constructor(private readonly contract: string) {}
+  constructor(
+    private readonly contract: string,
+    private readonly hasAccounts = false,
+  ) {}
 
   private last(): Kept | undefined {
     return load().find((k) => k.contract === this.contract);
@@ -107,16 +119,17 @@ export class Checkouts {
     const last = this.last();
     const receipt = last && (await call<Receipt>(':read', { secret: last.secret }).catch(() => undefined));
     const isPaid = !!receipt && ['paid', 'fulfilled', 'unfulfilled'].includes(receipt.state);
-    return { isUnseen: isPaid && !last?.seen, link: receipt?.link_secret ?? last?.replaces ?? '' };
+    const link = last?.byEmail ? '' : (receipt?.link_secret ?? last?.replaces ?? '');
+    return { isUnseen: isPaid && !last?.seen, link };
   }
 
   /** Goes to Stripe, unless it turns out that the last checkout was paid. */
-  async start(sale: string, recipient: object, replaces: string): Promise<void> {
+  async start(sale: string, recipient: object, replaces: string, byEmail: boolean): Promise<void> {
     const last = this.last();
     const earlier = last && !last.seen ? last.secret : '';
     const request = { sale, video, earlier, ...(replaces && { replaces }), ...recipient };
     const { url, secret } = await call<{ url?: string; secret: string }>('', request);
-    keep({ contract: this.contract, secret, replaces });
+    keep({ contract: this.contract, secret, replaces, byEmail });
     // The page's policy allows no forms.
     if (url && /^https?:/.test(url)) location.assign(url);
     else await this.follow();
@@ -127,7 +140,7 @@ export class Checkouts {
     const kept = order ? load().find((k) => k.secret.startsWith(`${order}.`)) : this.last();
     if (!kept) {
       // A bank's app has sent the buyer back in another browser.
-      show('in', t('Thank you'), signInLater(), ...lostLink());
+      showThanks(this.hasAccounts);
       return;
     }
     const patience = note(t('Do not pay again. Your pass arrives even if you close this page.'));
@@ -156,7 +169,7 @@ export class Checkouts {
     keep({ ...kept, seen: true });
     if (duplicate) showDuplicate(link);
     else if (link) location.replace(linkTo(link));
-    else if (state === 'fulfilled') show('in', t('Thank you'), signInLater(), ...lostLink());
+    else if (state === 'fulfilled') showThanks(this.hasAccounts);
     else show('no', t('This payment was refunded'));
     return true;
   }

@@ -10,6 +10,7 @@ import { together } from '../text/words';
 import type { Choice } from '../ui/choice';
 import { make } from '../ui/dom';
 import { addressForm, type Chosen, hasTyped, walletChoices } from './destination';
+import { accountFold } from './email';
 import { type Act, type Claim, passkeyOf, secret } from './link';
 import { domainOf, moveChoices, moveTo } from './passkey';
 import { showStranded } from './stranded';
@@ -45,18 +46,25 @@ export function showClaimed(c: Claim, act: Act): void {
     ...(c.ends_at && !c.ended && !c.membership ? validity(c, c.ends_at) : []),
     ...course(c),
     ...(c.ends_at && !c.ended && c.membership ? validity(c, c.ends_at) : []), // watching comes first
-    ...(c.free || view.triesElsewhere ? [linkToCopy()] : []),
+    ...(c.in_account ? [secondary([toAccountPage])] : []),
+    ...((c.free && !c.in_account) || view.triesElsewhere ? [linkToCopy()] : []),
     ...(c.device_bound ? [make('p', { class: 'notice' }, onlyHere)] : []),
+    ...(domain && c.email_login ? [accountFold(c, act)] : []),
     ...(domain ? [toPasskey(c, domain, act)] : []),
     ...(domain && !c.no_resale ? [toWallet(act)] : []),
     ...(c.passkey && !c.free ? lostLink() : []),
   );
 }
 
+const toAccountPage: Choice = { label: 'Your account', action: 'account', href: '/account', run: () => undefined };
+
+/** Tells a page of an edge where the pass is. */
+const fragmentOf = (c: Claim): string => (c.in_account ? '#email' : fragmentFor(passkeyOf(c)));
+
 const link = (c: Claim, label: string, action: string, url: string): Choice => ({
   label,
   action,
-  href: url + fragmentFor(passkeyOf(c)),
+  href: url + fragmentOf(c),
   run: () => undefined,
 });
 
@@ -68,7 +76,7 @@ function course(c: Claim): HTMLElement[] {
   if (rest.length === 0) return [choices([start])];
   const items = rest.map((v, i) => {
     const beginsCourse = v.course && v.course !== c.videos[i]?.course;
-    const title = make('a', { href: v.url + fragmentFor(passkeyOf(c)), dir: 'auto' }, v.title);
+    const title = make('a', { href: v.url + fragmentOf(c), dir: 'auto' }, v.title);
     return make('li', {}, ...(beginsCourse ? [make('b', { dir: 'auto' }, v.course ?? '')] : []), title);
   });
   const home = c.home_url ? [link(c, t('All your videos'), 'home', c.home_url)] : [];
@@ -113,13 +121,14 @@ function showEnded(c: Claim, endedAt: string): void {
     show('no', c.pass_name, note(membershipText(c.membership, endedAt, true)), choices(ways));
     return;
   }
-  const canBuy = c.on_sale && !c.passkey && c.home_url;
+  const canBuy = c.on_sale && !c.passkey && !c.in_account && c.home_url;
   const offers = [...(canBuy ? [link(c, t('Get another pass'), 'home', canBuy)] : []), ...shop(c)];
   const next = offers.length > 0 ? t('Get another pass to continue.') : renewalText();
   show('no', c.pass_name, make('h2', {}, endedText(endedAt)), note(next), choices(offers));
 }
 
 function whereItIs(c: Claim): string {
+  if (c.in_account) return t('The pass is in your account. Sign in with your email address on any device.');
   if (!c.passkey)
     return t('The pass went to the wallet {wallet}. Sign in with it to watch.', { wallet: short(c.wallet ?? '') });
   return t('The pass is on your passkey. Keep this link: it leads to your videos, and you need it to move the pass.');

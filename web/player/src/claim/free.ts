@@ -1,8 +1,7 @@
 // A free pass for a newcomer: /claim?video=ID&sale=ADDRESS. Once it is claimed, the page's address becomes its link.
 import { toHex } from 'viem';
-import type { Passkey } from '../passkey/known';
 import { random } from '../passkey/webauthn';
-import { ask, type Claim, call, credentialOf, secret, video } from './link';
+import { ask, type Claim, call, secret, video } from './link';
 
 const address = location.href.replace(/#.*/, '');
 const sale = new URLSearchParams(location.search).get('sale') ?? '';
@@ -46,9 +45,13 @@ export async function readFree(): Promise<Claim> {
   return { ...(await call<Claim>(':readFree', { video, sale })), state: 'open', free: true, videos: [] };
 }
 
-export async function claimFree(passkey: Passkey): Promise<Claim> {
+/** Claims an open link or a free pass. */
+export const claimFor = (c: Claim, recipient: object): Promise<Claim> =>
+  c.free && !c.replaces ? claimFree(recipient) : ask('', recipient);
+
+async function claimFree(recipient: object): Promise<Claim> {
   save();
-  const request = { video, sale, request_id: kept.request, ...credentialOf(passkey) };
+  const request = { video, sale, request_id: kept.request, ...recipient };
   kept.secret = (await call<{ secret: string }>(':free', request)).secret;
   save();
   showLink(kept.secret);

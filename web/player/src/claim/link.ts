@@ -24,6 +24,9 @@ export interface Claim extends Credential {
   /** About how long until the pass arrives, if the origin knows. */
   wait_seconds?: number;
   wallet?: string;
+  /** It can go to an email account, and it is in one. */
+  email_login?: boolean;
+  in_account?: boolean;
   passkey_domain?: string;
   /** The domain of the passkey that has the pass, if the site has moved to another. */
   stranded_at?: string;

@@ -44,6 +44,10 @@ export class Member {
     return isRunning(this.membership);
   }
 
+  get isInAccount(): boolean {
+    return !!this.claim.in_account;
+  }
+
   /** Whether they pay for that interval already. */
   has(price: Price): boolean {
     return this.membership.state === 'active' && price.every === this.membership.every;
@@ -60,7 +64,7 @@ export class Member {
   offer(price: Price, buy: () => void): HTMLElement[] {
     const m = this.membership;
     if (this.has(price)) return [note(t('This is your current plan.'))];
-    if (price.no_resale && !this.claim.passkey) return [];
+    if (price.no_resale && !this.claim.passkey && !this.isInAccount) return [];
 
     const paidUntil = Date.parse(m.paid_until);
     if (lengthOf(price) <= lengthOf(m) && paidUntil - this.now > lastWeek) {
@@ -84,6 +88,7 @@ export class Member {
   /** The link may be that of a gift which this browser has bought. */
   private destination(): string {
     const { passkey, wallet = '' } = this.claim;
+    if (this.isInAccount) return t('This is for the same account as before.');
     return passkey
       ? t('This is for the same passkey as before.')
       : t('This is for the wallet {wallet}.', { wallet: short(wallet) });

@@ -7,6 +7,7 @@ import { duration } from '../text/duration';
 import { together } from '../text/words';
 import { make } from '../ui/dom';
 import { addressForm, type Chosen, hasTyped, walletChoices } from './destination';
+import { buyer, emailWay } from './email';
 import { type Act, ask, type Claim } from './link';
 import { passkeyChoices, passkeysOfViewer } from './passkey';
 import { choices, fold, linkToCopy, note, secondary, show, view } from './view';
@@ -22,6 +23,15 @@ export function showOpen(c: Claim, act: Act): void {
     content.length > 0 ? [fold(t('Other ways to claim it'), open || hasTyped(), ...content)] : [];
   const page = (...content: Node[]): void => show('', c.pass_name, note(termsOf(c)), ...content);
 
+  if (c.email_login) {
+    const usable = lacksPasskeys() ? [] : passkeys;
+    const hasPasskey = usable.length > 0 && passkeysOfViewer(c).length > 0 && !buyer.account;
+    const byEmail = emailWay(c, act, !hasPasskey);
+    const [first, ...others] = usable;
+    const main = hasPasskey && first ? [choices([first]), ...byEmail] : [...byEmail, secondary(usable.slice(0, 1))];
+    page(...main, ...otherWays(false, secondary([...others, ...wallets]), ...byAddress));
+    return;
+  }
   if (c.passkey_domain && lacksPasskeys() && wallets.length === 0) {
     page(
       make('h2', {}, t('Open in Safari or Chrome')),

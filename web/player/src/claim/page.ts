@@ -1,4 +1,6 @@
 // The page of a claim link, which origins serve. Opening it changes nothing: only a button uses the link up.
+import { explain as explainForAccount, fieldOf } from '../account/api';
+import { startAccount } from '../account/page';
 import { Problem } from '../api/api';
 import { isTemporary, words } from '../api/errors';
 import { t, translate, translated } from '../lang';
@@ -7,6 +9,7 @@ import { make } from '../ui/dom';
 import { startBuying } from './buy';
 import { showClaimed } from './claimed';
 import { watchWallets } from './destination';
+import { buyer, claimByEmail } from './email';
 import { offersFreePass, readFree } from './free';
 import { ask, type Claim } from './link';
 import { showOpen } from './open';
@@ -24,12 +27,14 @@ const read = (): Promise<Claim> => (offersFreePass() ? readFree() : ask(':read',
 
 function explain(e: unknown): string {
   if (!(e instanceof Problem) || isTemporary(e)) return words(e);
-  const { field } = (e.refusal ?? {}) as { field?: string };
+  const field = fieldOf(e);
+  if (field === '/email' || e.status === 401) return explainForAccount(e);
   if (field === '/wallet') return t('This is not a wallet’s address. Copy it again.');
   if (field === '/recovery') return t('A recovered pass can move to a wallet only after seven days.');
   if (field === '/resale') return t('It stays on your passkey, and cannot be resold.');
   if (offersFreePass()) {
-    if (e.status === 409 && field === '/passkey') return t('This passkey has already had its free pass.');
+    if (e.status === 409 && field === '/passkey')
+      return buyer.account ? t('You already have this pass.') : t('This passkey has already had its free pass.');
     if (e.status === 409 || e.status === 404) return t('{sentence}.', { sentence: t('The free passes are gone') });
     if (e.status === 429) return t('Too many free passes were claimed today. Try again later.');
   }
@@ -52,6 +57,7 @@ async function act(what: () => Promise<Claim>): Promise<void> {
   } catch (e) {
     view.problem = explain(e);
     view.triesElsewhere = e instanceof PasskeyError && e.triesElsewhere;
+    if (e instanceof Problem && e.status === 401) buyer.account = undefined;
     claim = await read().catch((again: unknown) => (offersFreePass() && again instanceof Problem ? undefined : claim));
   }
   busy = false;
@@ -102,7 +108,9 @@ async function startClaim(): Promise<void> {
   try {
     claim = await whenAvailable(read);
     view.picture = claim.picture ?? '';
+    if (claim.email_login) await buyer.read();
     render();
+    if (claim.state === 'open' && claim.email_login && buyer.awaited) claimByEmail(claim, act, buyer.awaited);
   } catch (e) {
     const status = e instanceof Problem ? e.status : 0;
     if (status === 404 && !offersFreePass()) {
@@ -126,5 +134,9 @@ document.querySelectorAll<HTMLImageElement>('img.logo').forEach(showLogo);
 await translated();
 translate(document);
 document.title += ` · ${document.querySelector('.name')?.textContent ?? ''}`;
-const otherPages: Record<string, () => Promise<void>> = { '/recover': startRecovery, '/buy': startBuying };
+const otherPages: Record<string, () => Promise<void>> = {
+  '/recover': startRecovery,
+  '/buy': startBuying,
+  '/account': startAccount,
+};
 await (otherPages[location.pathname] ?? startClaim)();

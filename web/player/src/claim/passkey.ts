@@ -6,7 +6,7 @@ import { PasskeyError } from '../passkey/error';
 import { known, type Passkey, worksAt } from '../passkey/known';
 import { accountOf } from '../passkey/signature';
 import type { Choice } from '../ui/choice';
-import { claimFree } from './free';
+import { claimFor } from './free';
 import { type Act, ask, type Claim, credentialOf, passkeyOf } from './link';
 
 /** The domain of passkeys, if the cluster's names and this browser allow them. */
@@ -34,7 +34,7 @@ export function passkeyChoices(c: Claim, act: Act): Choice[] {
     return identify(domain, hint);
   };
   const claim = (choose: () => Promise<Passkey>) => (): void =>
-    act(async () => (c.free && !c.replaces ? claimFree(await choose()) : ask('', credentialOf(await choose()))));
+    act(async () => claimFor(c, credentialOf(await choose())));
   const both = [
     { label: 'Claim with a new passkey', action: 'new-passkey', run: claim(() => create(domain, c.pass_name, ids)) },
     { label: 'Use the passkey that I have', action: 'passkey', run: claim(existing) },

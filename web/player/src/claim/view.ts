@@ -43,13 +43,13 @@ export function linkToCopy(main = false): HTMLElement {
   return make('div', { class: 'choices' }, field, copy);
 }
 
-export function show(sign: '' | 'in' | 'no' | 'turn', title: string, ...rest: Node[]): void {
+export function show(sign: '' | 'none' | 'in' | 'no' | 'turn', title: string, ...rest: Node[]): void {
   const top =
     view.picture && sign !== 'no' && sign !== 'turn'
       ? make('img', { class: 'picture', alt: '', src: `data:image/jpeg;base64,${view.picture}` })
       : make('span', { class: `ring big ${sign}`, 'aria-hidden': 'true' });
   const heading = make('h1', { tabindex: '-1', dir: 'auto' }, title);
   const alert = view.problem ? [make('p', { class: 'error', role: 'alert' }, view.problem)] : [];
-  el('main').replaceChildren(top, heading, ...alert, ...rest);
+  el('main').replaceChildren(...(sign === 'none' ? [] : [top]), heading, ...alert, ...rest);
   heading.focus();
 }

@@ -4,6 +4,7 @@
 import type { Api } from '../api/api';
 import { t } from '../lang';
 import { noteAccount, notedAccount } from '../passkey/known';
+import { emailAccount, noteEmailAccount } from '../signin/emailstate';
 
 const closeAfter = 3_000; // ms, if the frame is gone
 const closedEvery = 500; // ms between two looks whether the window was closed
@@ -39,9 +40,10 @@ function codeFrom(opened: Window): Promise<string> {
     window.addEventListener(
       'message',
       (e) => {
-        const { streamgate: code, passkey } = (e.data ?? {}) as { streamgate?: unknown; passkey?: unknown };
+        const { streamgate: code, passkey, email } = (e.data ?? {}) as Record<string, unknown>;
         if (e.source !== opened || e.origin !== location.origin || typeof code !== 'string') return;
         if (typeof passkey === 'string') noteAccount(passkey);
+        noteEmailAccount(typeof email === 'string' ? email : '');
         end.abort();
         opened.close();
         done(code);
@@ -60,7 +62,8 @@ export async function handOver(api: Api, challenge: string, otherwise: string): 
   }
   const { code } = await api.makeCode(challenge);
   const passkey = notedAccount();
-  opener.postMessage({ streamgate: code, ...(passkey && { passkey }) }, location.origin);
+  const email = emailAccount();
+  opener.postMessage({ streamgate: code, ...(passkey && { passkey }), ...(email && { email }) }, location.origin);
   // The frame closes the window. A message from a window that has closed would have no source.
   setTimeout(() => window.close(), closeAfter);
 }

@@ -6,7 +6,7 @@ import type { HomeLogin } from './login';
 import { type Listed, type Opening, type Shown, type Site, type Viewer, arrange } from './list';
 import type { Offers } from './offers';
 import { type Buy, showPasses } from './passes';
-import { el } from '../ui/dom';
+import { el, make } from '../ui/dom';
 import * as view from './view';
 import { t, translate, translated } from '../lang';
 import { salesOf } from '../pass/offertexts';
@@ -14,6 +14,7 @@ import type { Choice } from '../ui/screen';
 import { mergeSeen, seen } from '../playback/seen';
 import { forgetVisits } from '../playback/settings';
 import { followPromotions, type Promotion } from '../shop/promotion';
+import { emailAccount } from '../signin/emailstate';
 import { together } from '../text/words';
 import { short } from '../text/short';
 import { askEarly, type HomeStartup, pageSize } from './startup';
@@ -47,9 +48,12 @@ class HomePage {
     this.enter = Promise.all([login, demo]).then(([m, d]) => m.homeLogin(this.api, d, this.site, () => void this.refresh()));
     el('sign-out').addEventListener('click', () => void this.signOut());
     window.addEventListener('pageshow', (e) => e.persisted && void this.recheck()); // back from a video
+    const { asked } = this;
     const viewer = await this.ask(early);
+    if (this.asked !== asked) return; // an email's login has arrived meanwhile
     this.draw(viewer);
     if (isOtherThanLinked(viewer)) void this.enter.then((e) => e.open());
+    else if (viewer === 'nobody') void this.enter.then((e) => e.resume());
     if (this.videos.some((v) => v.gate.pending)) await this.learnNames();
     else if (typeof viewer === 'object' && viewer.library?.passes.some((p) => p.partial)) await this.recheck();
   }
@@ -83,8 +87,8 @@ class HomePage {
             next ? undefined : first,
           );
           videos.push(...page.videos);
-          const { library, passkey_domain, site_moved } = page;
-          Object.assign(site, { library, passkey_domain, site_moved, partial: site.partial || page.partial });
+          const { library, passkey_domain, site_moved, account_page } = page;
+          Object.assign(site, { library, passkey_domain, site_moved, account_page, partial: site.partial || page.partial });
           next = page.next_page_token;
         }
         this.videos = videos;
@@ -141,6 +145,9 @@ class HomePage {
     this.offers?.show(viewer);
     showPasses(page.passes ?? [], account && !account.passkey ? this.buyFor(account.wallet) : undefined);
     el('who').textContent = account?.passkey ? t('Signed in') : ((account && short(account.wallet)) ?? '');
+    const accountPage = this.site.account_page;
+    if (accountPage && account && emailAccount().toLowerCase() === account.wallet.toLowerCase())
+      el('who').replaceChildren(make('a', { href: accountPage }, t('Your account')));
     el('sign-out').hidden = viewer === 'nobody';
     if (typeof viewer !== 'object') el('links').hidden = true;
     else void import('./links').then((m) => m.showLinks(this.api)).catch(() => undefined); // the page is complete without them

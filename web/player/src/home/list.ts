@@ -31,6 +31,7 @@ export interface Site {
   library?: boolean;
   passkey_domain?: string;
   site_moved?: boolean;
+  account_page?: string;
 }
 
 export interface Shown {

@@ -6,6 +6,8 @@ import { el, make } from '../ui/dom';
 import { Login } from '../signin/login';
 import { type Choice, button } from '../ui/screen';
 import { Store } from '../state';
+import { noteEmailAccount } from '../signin/emailstate';
+import type { Site } from './list';
 import { home } from './texts';
 import { textOf } from '../card/texts';
 import type { Parts } from '../parts';
@@ -13,6 +15,8 @@ import type { Parts } from '../parts';
 export interface HomeLogin {
   /** Offers the ways to sign in. */
   open(): void;
+  /** Signs in again without a press, if that is possible. */
+  resume(): void;
   signOut(): Promise<void>;
   /** The wallet that has an account. */
   walletOf(account: string): Promise<Wallet | undefined>;
@@ -26,8 +30,8 @@ function withFold(choices: Choice[]): HTMLElement[] {
 }
 
 /** `changed` is called after the viewer has signed in, or out. */
-export function homeLogin(api: Api, demo: DemoConfig | null, site: { passkey_domain?: string; site_moved?: boolean }, changed: () => void): HomeLogin {
-  const passkeys = { passkey_domain: site.passkey_domain, site_moved: site.site_moved };
+export function homeLogin(api: Api, demo: DemoConfig | null, site: Site, changed: () => void): HomeLogin {
+  const passkeys = { passkey_domain: site.passkey_domain, site_moved: site.site_moved, account_page: site.account_page };
   const store = new Store();
   const panel = el('enter');
   const close = (): void => {
@@ -43,6 +47,7 @@ export function homeLogin(api: Api, demo: DemoConfig | null, site: { passkey_dom
     const { title, text } = textOf(now);
     el('enter-title').textContent = title;
     el('enter-text').textContent = text;
+    if (now.phase === 'failed') panel.hidden = false; // an email's login fails without a press
     if (now.phase === 'signed-out') login.offer();
   });
   // What Login uses of a player. There is no session here: after signing in, the page asks what the
@@ -68,8 +73,10 @@ export function homeLogin(api: Api, demo: DemoConfig | null, site: { passkey_dom
       store.send({ type: 'signed-out' });
       el('enter-title').focus();
     },
+    resume: () => login.email.resume(),
     walletOf: (account) => login.walletOf(account),
     async signOut() {
+      noteEmailAccount('');
       await api.signOut().catch(() => undefined);
       close();
     },

@@ -28,7 +28,8 @@ export async function openWithPhone(p: Parts): Promise<void> {
   p.screen.style(css);
   const view = new CodeView(p.screen.frame, p.about.facts);
   left.signal.addEventListener('abort', () => view.remove());
-  const back: Choice[] = isTV() ? [] : [{ label: say.back, action: 'code-back', run: () => p.store.send({ type: 'signed-out' }) }];
+  const byEmail = p.login.email.choice(false); // a phone cannot approve for an email account
+  const back: Choice[] = isTV() ? [byEmail ?? []].flat() : [{ label: say.back, action: 'code-back', run: () => p.store.send({ type: 'signed-out' }) }];
   const renew: Choice = { label: say.again, action: 'code-new', main: true, run: () => void openWithPhone(p) };
   try {
     while (!left.signal.aborted) {

@@ -1,4 +1,5 @@
 // What this browser knows about the viewer's passkey. It is public, and only saves a prompt or a choice.
+import { emailAccount } from '../signin/emailstate';
 import type { Key } from './signature';
 
 export interface Passkey {
@@ -67,10 +68,10 @@ export function noteAccount(account: string): void {
   }
 }
 
-/** The account of the passkey that last signed in here, or ''. */
+/** The account of the passkey that last signed in here, or ''. That of an email account is one too. */
 export function notedAccount(): string {
   try {
-    return signedIn || (sessionStorage.getItem(storedAccount) ?? known()?.account ?? '');
+    return emailAccount() || signedIn || (sessionStorage.getItem(storedAccount) ?? known()?.account ?? '');
   } catch {
     return '';
   }

@@ -3,7 +3,7 @@ import { t } from '../lang';
 
 const checkEvery = 10_000; // ms
 
-async function isOriginAway(): Promise<boolean> {
+export async function isOriginAway(): Promise<boolean> {
   try {
     const url = `${new URL(import.meta.url).origin}/readyz`;
     const response = await fetch(url, { credentials: 'omit', signal: AbortSignal.timeout(checkEvery) });

@@ -12,6 +12,10 @@ export interface Situation {
   passkey: Choice | undefined;
   /** What is known about the viewer's passkey. With `out-of-reach`, it would only work in another browser. */
   passkeyIs: 'unknown' | 'known' | 'failed' | 'out-of-reach';
+  /** Missing if email accounts cannot open the video. */
+  email?: Choice | undefined;
+  /** Whether this browser has last signed in by email. */
+  knowsEmail?: boolean;
   /** The links to free passes for passkeys. */
   free: Choice[];
   /** Whether a wallet can buy or claim a pass. */
@@ -21,7 +25,23 @@ export interface Situation {
   lost?: Choice[];
 }
 
-export function arrange(s: Situation): { ways: Ways; choices: Choice[] } {
+type Arranged = { ways: Ways; choices: Choice[] };
+
+export function arrange(s: Situation): Arranged {
+  const others = arrangeOthers(s);
+  if (!s.email) return others;
+
+  const passkey = s.passkey && s.passkeyIs !== 'out-of-reach' ? [s.passkey] : [];
+  const comesFirst = others.ways === 'elsewhere' || (['either', 'apps', 'none'].includes(others.ways) && !s.sells);
+  const all = [...(s.passkey ? [s.passkey] : []), ...s.free, ...s.wallets];
+  if (s.knowsEmail) return { ways: 'email', choices: only([s.email], all) };
+  if (comesFirst) return { ways: 'email', choices: only([s.email, ...passkey, ...s.free], all) };
+
+  const [first, ...rest] = others.choices;
+  return { ways: others.ways, choices: first ? [first, s.email, ...rest] : withMain([s.email]) };
+}
+
+function arrangeOthers(s: Situation): Arranged {
   const passkey = s.passkey ? [s.passkey] : [];
   const all = [...passkey, ...s.free, ...s.wallets];
   if (s.passkeyIs === 'out-of-reach' && !s.hasWallet) return { ways: 'elsewhere', choices: only([s.copyLink], all) };

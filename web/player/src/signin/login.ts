@@ -16,6 +16,8 @@ import { anyPasskey, expected, type Hint, known, linked, noteAccount, notedAccou
 import { passkeyDomain, signWithPasskey } from '../passkey/way';
 import { isTV } from '../ui/tv';
 import { arrange, type Situation } from './arrange';
+import { emailAccount, noteEmailAccount } from './emailstate';
+import { EmailWay } from './emailway';
 import { isPhone } from './walletapps';
 import { WalletError } from './walleterror';
 import { demoWallets, discover, injected, type Wallet } from './wallets';
@@ -36,12 +38,27 @@ export class Login {
   private attempts = 0; // only the latest one's answer is used
   private passkeyFailed = false; // in the last attempt
   private signing = new AbortController(); // aborts the wait for the owners of a contract account
+  private isWanted = false; // the edge has asked for a login
+  readonly email: EmailWay;
 
   /** `tell` learns who is signed in; an empty text stands for nobody. */
   constructor(
     private readonly parts: Parts,
     private readonly tell: (who: string) => void,
-  ) {}
+  ) {
+    this.email = new EmailWay(parts, {
+      begin: () => {
+        const attempt = ++this.attempts;
+        parts.session.leave();
+        return () => this.attempts !== attempt;
+      },
+      succeed: (address) => {
+        if (!same(address, emailAccount())) parts.player.forget();
+        this.account = address;
+        return this.signedIn(undefined, address);
+      },
+    });
+  }
 
   /** Discovers wallets until `off`, and offers them if the player is waiting for one. */
   start(off: AbortSignal): void {
@@ -60,6 +77,8 @@ export class Login {
     }, off);
     window.addEventListener('ethereum#initialized', offer, { signal: off }); // wallets that load after the page
     offer();
+    this.email.start();
+    if (this.isWanted) this.email.resume();
   }
 
   private get wallets(): Wallet[] {
@@ -94,6 +113,8 @@ export class Login {
       hasWallet,
       passkey: this.passkeyChoice(),
       passkeyIs: this.passkeyIs(),
+      email: this.email.choice(this.usesEmail && (isRefused || !!host.insteadOf)),
+      knowsEmail: !!emailAccount() && !link,
       free: isRefused ? [] : freePasses(this.parts), // a refusal has its own
       sells: !isRefused && openSales(about.facts.offer).length > 0 && !about.facts.offer?.plans?.some((p) => p.kind === 'card'),
       copyLink: copyLink(this.parts),
@@ -108,14 +129,14 @@ export class Login {
     const { host, about, store } = this.parts;
     const domain = passkeyDomain(host.edge, about.facts?.passkey_domain);
     if (!domain) return undefined;
-    const isRefused = store.now.phase === 'denied' && this.isPasskey(this.account);
+    const isRefused = store.now.phase === 'denied' && this.isPasskey(this.account) && !this.usesEmail;
     const label = isRefused ? t('Use another passkey') : t('Sign in with a passkey');
     return { label, action: 'passkey', run: () => void this.withPasskey(domain) };
   }
 
   private passkeyIs(): Situation['passkeyIs'] {
     const { about, store } = this.parts;
-    if (store.now.phase === 'denied') return this.isPasskey(this.account) ? 'known' : 'unknown';
+    if (store.now.phase === 'denied') return this.isPasskey(this.account) && !this.usesEmail ? 'known' : 'unknown';
     if (about.facts?.passkey_domain && lacksPasskeys() && !isTV()) return 'out-of-reach';
     if (this.passkeyFailed) return 'failed';
     return expected() ? 'known' : 'unknown';
@@ -181,6 +202,10 @@ export class Login {
     return this.account ? this.isPasskey(this.account) : !!expected();
   }
 
+  get usesEmail(): boolean {
+    return emailAccount() !== '' && same(emailAccount(), this.parts.host.insteadOf || this.account);
+  }
+
   /** The wallet that has an account. After a visit to another page, it must be found again. */
   async walletOf(account: string): Promise<Wallet | undefined> {
     if (this.wallet && (!this.account || same(this.account, account))) return this.wallet;
@@ -207,6 +232,9 @@ export class Login {
     const p = owners.pending();
     if (p) void this.collect(p);
     else this.parts.store.send({ type: 'signed-out' });
+
+    this.isWanted = !p && !linked() && location.hash !== '#wallet';
+    if (this.isWanted) this.email.resume();
   }
 
   /** Signs in with a window of the edge, for a frame. */
@@ -292,7 +320,9 @@ export class Login {
     return { label, action: 'sign-in', main, run };
   }
 
-  private async signedIn(w: Wallet | undefined): Promise<void> {
+  /** `byEmail` is the wallet of an email account. */
+  private async signedIn(w: Wallet | undefined, byEmail = ''): Promise<void> {
+    noteEmailAccount(byEmail);
     this.wallet = w;
     this.passkeyFailed = false;
     if (w) passOver();
@@ -329,6 +359,7 @@ export class Login {
   /** Ends the login and the session. */
   async signOut(): Promise<void> {
     const old = this.parts.session.events;
+    noteEmailAccount('');
     this.parts.session.leave();
     if (old) await this.parts.api.close(old).catch(() => undefined); // otherwise it expires
     await this.parts.api.signOut().catch(() => undefined);

@@ -16,7 +16,7 @@ export function nameOf(c: Customer): string {
 }
 
 /** Where a pass is kept; empty for a wallet. An email account is a passkey's too, but the customer has no such passkey. */
-export function keptIn(h: Holding): string {
+export function keptIn(h: Pick<Holding, 'in_account' | 'passkey'>): string {
   if (h.in_account) return t('Email account');
   return h.passkey ? t('Passkey') : '';
 }

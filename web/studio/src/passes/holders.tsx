@@ -4,6 +4,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { neverEnds } from '../../../player/src/pass/validity';
 import { short } from '../../../player/src/text/short';
 import { call } from '../api';
+import { keptIn } from '../customers/words';
 import { sentence } from '../errors';
 import { moment } from '../format';
 import { t } from '../lang';
@@ -119,9 +120,7 @@ export function HolderLine({
             {short(h.wallet)}
           </span>
         </p>
-        <p class="note">
-          {[t('No. {id}', { id: h.token_id }), source, h.passkey && t('Passkey')].filter(Boolean).join(' · ')}
-        </p>
+        <p class="note">{[t('No. {id}', { id: h.token_id }), source, keptIn(h)].filter(Boolean).join(' · ')}</p>
       </div>
       <p>
         <Ring is={ring} /> {state}

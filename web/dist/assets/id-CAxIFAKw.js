@@ -1,1 +1,0 @@
-var e=e=>e.startsWith(`preview-`);export{e as t};

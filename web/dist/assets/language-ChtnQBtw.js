@@ -1,0 +1,1 @@
+function e(e=``){try{let{language:t=`und`}=new Intl.Locale(e);return{und:``,nb:`no`}[t]??t}catch{return``}}function t(t,n=``){let r=t.map(e),i=[n,...navigator.languages].map(e).find(e=>e&&r.includes(e));return i?r.indexOf(i):-1}export{e as n,t};

@@ -1,1 +1,0 @@
-import{Dn as e,It as t,Mn as n,_n as r}from"./frame-DDoBwTSZ.js";function i(){return t()?r(`a`,{href:e(`setup`),children:n(`Open Setup`)}):null}export{i as t};

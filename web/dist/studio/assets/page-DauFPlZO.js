@@ -1,1 +1,0 @@
-export{t as CustomerPage}from"./page-Cy_-l25s.js";

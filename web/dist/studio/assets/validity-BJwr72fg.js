@@ -1,1 +1,0 @@
-import{Bt as e}from"./frame-DDoBwTSZ.js";var t=t=>Date.parse(t)-Date.now()>e/2*1e3;export{t};

@@ -1,1 +1,0 @@
-import{hn as e}from"./frame-DDoBwTSZ.js";var t=t=>/^[a-z]+ /.test(t)?e(t):t;export{t};
