@@ -140,6 +140,18 @@ func TestProvenAddressDoesNotBuyWhatItHasElsewhere(t *testing.T) {
 	}
 }
 
+func TestBuyerOfAGiftCanInsistOnOneOfHerOwn(t *testing.T) {
+	simulate(t, setup{}, func(w *world) {
+		n := cards.NewCheckout{Sale: w.sell(""), To: w.signIn(ida)}
+		w.boughtAs(ida, cards.NewCheckout{Sale: n.Sale})
+		w.wantConflict(n, "/address")
+
+		n.IsAnother = true
+		w.want(w.boughtAs(ida, n), cards.Fulfilled, 1)
+		w.wantConflict(n, "/pass")
+	})
+}
+
 func TestLinkThatNobodyBacksDoesNotStopAPurchase(t *testing.T) {
 	simulate(t, setup{}, func(w *world) {
 		_, err := w.passes.Orders.Links(course, account.Maker{}, passes.NewOrder{ID: ida})

@@ -299,6 +299,12 @@ step('a customer with a passkey moves his pass to an account only by choice', as
   assert.equal(await second.page.locator('#passes').count(), 0);
   await inspect(second.page, 'accounts-others');
 
+  await second.page.goto(buyPage);
+  await second.press('Continue to payment');
+  await second.reads('It was ordered with this address before');
+  await second.press('Buy a second pass');
+  await second.reads('This is a stand-in for Stripe');
+
   await own.page.getByText('Move the pass to an email account').click();
   await signIn(own.page, olaf);
   await own.page.locator('[data-action="account"]', { hasText: 'Move the pass' }).click();

@@ -71,6 +71,8 @@ type NewCheckout struct {
 	Replaces string
 	// AsLink has the buyer get an unused claim link. To and Replaces must be zero.
 	AsLink bool
+	// IsAnother says that the buyer knows of their address's pass elsewhere, which may have been a gift.
+	IsAnother bool
 	// IsBacked reports whether the maker of an unused link still backs it. Nil stands for all.
 	IsBacked func(passes.Order) bool
 }

@@ -55,7 +55,7 @@ func (s *Service) admit(ctx context.Context, t *signedOrder, n NewCheckout, c pa
 		return errorOf(admission.Refusal)
 	case t.To.IsAccount && !c.EmailLogin && t.Replaces == "": // members stay where they are
 		return fault.At("origin/shop/cards", fault.Conflict, "/deliver", "this pass is not delivered to email accounts")
-	case isSignedIn(t.To):
+	case isSignedIn(t.To) && !n.IsAnother:
 		return s.checkAddress(ctx, t.Contract, n, purchase)
 	}
 	return nil

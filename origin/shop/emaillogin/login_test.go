@@ -56,6 +56,9 @@ func TestLoginGoesOnlyToKnownPages(t *testing.T) {
 		if login, err := s.SignIn(t.Context(), who, to); fault.FieldOf(err) != "/return" || s.messages > 0 {
 			t.Errorf("%+v: %+v, %v", to, login, err)
 		}
+		if err := s.CheckReturn(t.Context(), to.URL); fault.FieldOf(err) != "/return" {
+			t.Errorf("the account's page would lead to %s: %v", to.URL, err)
+		}
 	}
 }
 

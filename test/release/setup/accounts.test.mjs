@@ -80,10 +80,9 @@ async function stopMidway(browser) {
 }
 
 async function refund(course, email) {
-  const { card_orders: orders } = await shop.api('GET', `/v1/card_orders?pass=${course.pass}`);
-  const hers = orders.filter((o) => o.email === email);
+  const hers = (await shop.orders(course.pass)).filter((o) => o.email === email);
   assert.equal(hers.length, 1);
-  await server.cli(`cards refund ${hers[0].id} --yes`);
+  await server.cli(`cards refund ${hers[0].order_id}`);
 }
 
 for (const name of process.env.ENGINES.split(',')) {

@@ -125,6 +125,15 @@ start_bucket() {
 	await 60 "the S3 server" ip netns exec providers curl http://127.0.0.1:7070
 }
 
+# certify_providers gives them a certificate from a CA of their own, because Firefox refuses a CA's on a server.
+certify_providers() {
+	self_sign providers-ca $providers
+	cat "$top/providers-ca.pem" >>"$roots"
+	faketime -f -370d openssl req -config /dev/null -CA "$top/providers-ca.pem" -CAkey "$top/providers-ca.key" \
+		-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 410 -subj "/CN=*.$providers" \
+		-addext "subjectAltName=DNS:$providers,DNS:*.$providers" -keyout "$top/providers.key" -out "$top/providers.pem" 2>/dev/null
+}
+
 # trust_in_browser puts the CAs into the database of a home folder, where Chromium looks for them.
 trust_in_browser() {
 	local database=$top/home/.pki/nssdb
@@ -143,8 +152,7 @@ run_scenario() {
 	# Without shuffling, the viewer always tries the nearest edge first.
 	start_resolver resolver "${resolvers[0]}" "rrset-roundrobin: no local-zone: $providers redirect local-data: \"$providers. A $providers_ip\""
 	start_authority
-	self_sign providers $providers
-	cat "$top/providers.pem" >>"$roots"
+	certify_providers
 
 	new_machine 1 "${resolvers[0]}"
 	cp "$deb" "$work/root/root/"

@@ -15541,6 +15541,8 @@ export interface operations {
                     video?: string;
                     /** @description the secret of the buyer's last checkout, which is closed so that they cannot pay twice */
                     earlier?: string;
+                    /** @description buy for an email account even though its address has the pass elsewhere, as after a gift */
+                    another?: boolean;
                     /** @description the secret of a member's claim link, to change plans or come back. It counts only if the recipient has that pass; without a recipient, its holder gets the new one */
                     replaces?: string;
                     /** @description `email` for the account of the device's cookie, instead of a wallet or a passkey; `link` for an unused claim link */

@@ -1,18 +1,15 @@
 // The page /buy?sale=ID: an email account, a passkey or a wallet first, and then Stripe's Checkout. So a buyer who pays
 // and closes the tab still gets the pass.
-import { explain as explainForAccount, fieldOf, toAccount } from '../account/api';
+import { type AccountPass, explain as explainForAccount, fieldOf, toAccount } from '../account/api';
 import { Buyer } from '../account/buyer';
 import { Problem } from '../api/api';
-import { words } from '../api/errors';
 import { lacksPasskeys } from '../browser/inapp';
 import { t } from '../lang';
-import { century } from '../pass/ending';
-import { portalChoice, priceText } from '../pass/price';
+import { portalChoice } from '../pass/price';
 import { identify } from '../passkey/authenticator';
 import { create } from '../passkey/create';
 import { PasskeyError, siteMovedText } from '../passkey/error';
 import { known, type Passkey, worksAt } from '../passkey/known';
-import { duration } from '../text/duration';
 import { together } from '../text/words';
 import type { Choice } from '../ui/choice';
 import { make } from '../ui/dom';
@@ -20,8 +17,10 @@ import { Checkouts, ownPass, type Price, readSale, type Sale } from './checkout'
 import { addressForm, type Chosen, hasTyped, walletChoices, watchWallets } from './destination';
 import { credentialOf, video } from './link';
 import { Member, takeLink } from './member';
+import { explain, showInAccount, showOrderedBefore } from './notsold';
 import { caveatsOf, otherPlansOf } from './otherplans';
 import { whenAvailable } from './retry';
+import { termsOf } from './terms';
 import { choices, fold, linkToCopy, lostLink, note, secondary, show, view } from './view';
 
 const query = new URLSearchParams(location.search);
@@ -35,6 +34,8 @@ class BuyPage {
   private busy = true;
   /** The secret of the buyer's link, if this browser knows one. */
   private ownLink = '';
+  /** The buyer knows that their address has the pass elsewhere. */
+  private wantsAnother = false;
   private member: Member | undefined;
   private readonly buyer = new Buyer();
 
@@ -66,9 +67,13 @@ class BuyPage {
     this.member = await Member.of(link, this.sale);
   }
 
-  /** The link of the account's newest pass of this collection, if it has one. */
+  /** The account's newest pass of this collection. */
+  private passInAccount(): AccountPass | undefined {
+    return this.buyer.account?.passes?.find((p) => p.contract === this.sale.contract);
+  }
+
   private linkInAccount(): string {
-    return this.buyer.account?.passes?.find((p) => p.contract === this.sale.contract)?.link_secret ?? '';
+    return this.passInAccount()?.link_secret ?? '';
   }
 
   /** The code comes first, so that nobody pays for a mistyped address, or twice. */
@@ -95,19 +100,6 @@ class BuyPage {
     else this.draw();
   }
 
-  private showOwned(): void {
-    const [first] = this.buyer.account?.passes?.find((p) => p.contract === this.sale.contract)?.videos ?? [];
-    const watch = first && { label: 'Watch', action: 'watch', href: `${first.url}#email`, run: () => undefined };
-    const account = { label: 'Your account', action: 'account', href: '/account', run: () => undefined };
-    const text =
-      this.refusal === '/pass'
-        ? t('Nothing was charged, and this device is signed in.')
-        : t('It was ordered with this address before. Nothing was charged. Your account shows where it is.');
-
-    view.problem = '';
-    show('in', t('You already have this pass.'), note(text), choices(watch ? [watch, account] : [account]));
-  }
-
   private draw(): void {
     const { sale, price } = this;
     if (this.busy) return;
@@ -123,7 +115,15 @@ class BuyPage {
       show('no', sale.pass_name, note(why), ...theirs, ...further);
     } else if (sale.sold_out && !price.every)
       show('no', sale.pass_name, note(t('The passes are sold out.')), ...theirs, ...further);
-    else show('', sale.pass_name, ...theirs, ...this.terms(price), ...this.ways(price), ...further);
+    else {
+      const terms = termsOf(sale, price, (other) => this.choose(other));
+      show('', sale.pass_name, ...theirs, ...terms, ...this.ways(price), ...further);
+    }
+  }
+
+  private choose(price: Price): void {
+    this.price = price;
+    this.draw();
   }
 
   /** A member whose link this browser lacks must not take the ways below for a change of plan. */
@@ -133,48 +133,6 @@ class BuyPage {
 
     const text = t('To change plans, open the link of your pass, or cancel your membership first.');
     return [make('p', { class: 'notice' }, text), secondary(portalChoice(this.sale))];
-  }
-
-  private terms(price: Price): HTMLElement[] {
-    const { prices, test, sold_out: soldOut } = this.sale;
-    const about = (p: Price): string => {
-      if (p.every) return t('Renews until you cancel.');
-      return p.lasts_seconds && p.lasts_seconds < century
-        ? t('One payment, valid for {time}.', { time: duration(p.lasts_seconds) })
-        : t('One payment. It does not expire.');
-    };
-
-    const option = (p: Price): HTMLElement => {
-      const radio = make('input', { type: 'radio', name: 'price', value: p.sale });
-      radio.checked = p === price;
-      radio.addEventListener('change', () => {
-        this.price = p;
-        this.draw();
-        document.querySelector<HTMLElement>('input:checked')?.focus();
-      });
-      return make('label', {}, radio, make('span', {}, make('b', {}, priceText(p)), ' ', about(p)));
-    };
-
-    const bound = this.sale.email_login
-      ? t('It cannot be resold.')
-      : t('It stays on your passkey, and cannot be resold.');
-    const remarks = together(
-      price.no_resale ? bound : '',
-      t('The seller can take the pass back, for example after a refund.'),
-    );
-    const paysElsewhere = this.sale.overlaps?.some((o) => o.renews);
-    return [
-      ...caveatsOf(this.sale, price).map((text) => make('p', { class: 'notice' }, text)),
-      ...(paysElsewhere ? [secondary(portalChoice(this.sale))] : []),
-      ...(test ? [make('p', { class: 'notice' }, t('This is a test. No real money is paid.'))] : []),
-      ...(soldOut
-        ? [make('p', { class: 'notice' }, t('The passes are sold out. Only former members can join again.'))]
-        : []),
-      prices.length > 1
-        ? make('div', { class: 'prices', role: 'radiogroup', 'aria-label': t('Price') }, ...prices.map(option))
-        : make('p', {}, make('b', { class: 'price' }, priceText(price)), ' ', about(price)),
-      note(remarks),
-    ];
   }
 
   private ways(price: Price): Node[] {
@@ -256,19 +214,17 @@ class BuyPage {
     let to = {};
     try {
       to = await recipient(); // first, because a passkey's prompt must follow the press at once
+      const byEmail = to === toAccount || !!this.member?.isInAccount;
+      const request = this.wantsAnother ? { ...to, another: true } : to;
       if (!(await this.hasNewCaveat(price, to)))
-        return await this.checkouts.start(
-          price.sale,
-          to,
-          this.member?.link ?? '',
-          to === toAccount || !!this.member?.isInAccount,
-        );
+        return await this.checkouts.start(price.sale, request, this.member?.link ?? '', byEmail);
       view.problem = t('Nothing was charged yet. Read this first, and continue if you still want the pass.');
     } catch (e) {
       this.refusal = fieldOf(e);
-      if (to === toAccount && ['/pass', '/address'].includes(this.refusal)) return this.showOwned();
+      if (to === toAccount && this.refusal === '/pass') return showInAccount(this.passInAccount());
+      if (this.refusal === '/address') return showOrderedBefore(() => this.buyAnother(price));
       if (e instanceof Problem && e.status === 401) this.buyer.account = undefined;
-      view.problem = this.explain(e);
+      view.problem = explain(e);
       view.triesElsewhere = e instanceof PasskeyError && e.triesElsewhere;
       if (e instanceof Problem && e.status === 409) this.passkey = undefined; // they may want another
     }
@@ -279,30 +235,18 @@ class BuyPage {
     this.draw();
   }
 
+  private buyAnother(price: Price): void {
+    this.wantsAnother = true;
+    this.busy = false;
+    void this.pay(price, async () => toAccount);
+  }
+
   /** Only now is the buyer known, and the creator may have changed the videos while this page was open. */
   private async hasNewCaveat(price: Price, recipient: object): Promise<boolean> {
     const sale = await readSale(price.sale, recipient);
     const shown = caveatsOf(this.sale, price);
     const caveats = caveatsOf(sale, sale.prices.find((p) => p.sale === price.sale) ?? price);
     return caveats.some((text) => !shown.includes(text));
-  }
-
-  private explain(e: unknown): string {
-    if (!(e instanceof Problem)) return words(e);
-    if (e.status === 401) return explainForAccount(e);
-    const byField: Record<string, string> = {
-      '/wallet': t('This is not a wallet’s address. Copy it again.'),
-      '/sale': t('This sale has ended.'),
-      '/supply': t('The passes are sold out.'),
-      '/pass': t('You already have this pass. Go back to the video, and sign in.'),
-      '/membership': t('You are already a member. If a payment has failed, update your card.'),
-      '/replaces': t('Your plan cannot be changed to this one now.'),
-    };
-    const other =
-      e.status === 429
-        ? t('There were too many attempts. Try again later.')
-        : t('This pass cannot be bought right now. Try again later.');
-    return together(byField[this.refusal] ?? other, t('Nothing was charged.'));
   }
 }
 

@@ -3,7 +3,7 @@ import { Api, type Plan } from '../api/api';
 import { t } from '../lang';
 import type { Choice } from '../ui/choice';
 import { video } from './link';
-import { choices, lostLink, note, show } from './view';
+import { choices, lostLink, note, show, toAccountPage } from './view';
 
 export interface Price {
   sale: string;
@@ -86,11 +86,10 @@ function keep(one: Kept): void {
 const linkTo = (secret: string): string => `/claim${video && `?${new URLSearchParams({ video })}`}#${secret}`;
 
 function showThanks(hasAccounts: boolean): void {
-  const account = { label: 'Your account', action: 'account', href: '/account', run: () => undefined };
   const text = hasAccounts
     ? t('Your pass arrives in a moment. To watch, sign in the way you did when you ordered.')
     : t('Your pass goes to the passkey or wallet that you chose. Go back to the video, and sign in with it.');
-  show('in', t('Thank you'), note(text), choices(hasAccounts ? [account] : []), ...lostLink());
+  show('in', t('Thank you'), note(text), choices(hasAccounts ? [toAccountPage] : []), ...lostLink());
 }
 
 export const ownPass = (link: string | undefined): Choice[] =>

@@ -14,7 +14,7 @@ import { accountFold } from './email';
 import { type Act, type Claim, passkeyOf, secret } from './link';
 import { domainOf, moveChoices, moveTo } from './passkey';
 import { showStranded } from './stranded';
-import { choices, fold, linkToCopy, lostLink, note, secondary, show, view } from './view';
+import { choices, fold, linkToCopy, lostLink, note, secondary, show, toAccountPage, view } from './view';
 
 export function showClaimed(c: Claim, act: Act): void {
   if (c.gone) {
@@ -55,8 +55,6 @@ export function showClaimed(c: Claim, act: Act): void {
     ...(c.passkey && !c.free ? lostLink() : []),
   );
 }
-
-const toAccountPage: Choice = { label: 'Your account', action: 'account', href: '/account', run: () => undefined };
 
 /** Tells a page of an edge where the pass is. */
 const fragmentOf = (c: Claim): string => (c.in_account ? '#email' : fragmentFor(passkeyOf(c)));

@@ -43,6 +43,13 @@ export function linkToCopy(main = false): HTMLElement {
   return make('div', { class: 'choices' }, field, copy);
 }
 
+export const toAccountPage: Choice = {
+  label: 'Your account',
+  action: 'account',
+  href: '/account',
+  run: () => undefined,
+};
+
 export function show(sign: '' | 'none' | 'in' | 'no' | 'turn', title: string, ...rest: Node[]): void {
   const top =
     view.picture && sign !== 'no' && sign !== 'turn'
