@@ -399,7 +399,7 @@ suites:
     run: test/faults/openingnight/run.sh $FLAGS
 
   - name: test-course
-    about: "follow docs/course.md: cards, email, recovery, USDC and a leak, with viewers in Firefox; 4 minutes"
+    about: "follow docs/course.md: cards, email accounts, USDC and a leak, with viewers in Firefox; 4 minutes"
     tier: test-all
     needs: [setup, setup-web, build]
     run: test/release/course/run.sh

@@ -28,7 +28,8 @@ async function post(_, path, body) {
 async function claim(browser, url) {
   if (engine === 'webkit') {
     await browser.goto(url);
-    await browser.find('h2', 'Open in Safari or Chrome'); // it has no passkeys
+    await browser.find('#mail');
+    assert.equal(await browser.sees('button', 'passkey'), false, 'it has no passkeys');
     await browser.click('summary', 'Other ways to claim it');
     await browser.type('#address', bob.address);
     await browser.click('button', 'Claim the pass');

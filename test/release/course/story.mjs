@@ -11,6 +11,7 @@ import { runningDemo } from '../../browser/demo.mjs';
 import { command } from '../../browser/edges.mjs';
 import { awaitState } from '../../browser/engines/viewer.mjs';
 import { Guide } from '../../browser/guide.mjs';
+import { Inbox } from '../../browser/inbox.mjs';
 import { artifact } from '../../browser/screenshots.mjs';
 import { eventually } from '../../browser/shop.mjs';
 import { Teacher } from './teacher.mjs';
@@ -30,6 +31,7 @@ const { page, studio } = tess;
 const viewers = [];
 const pass = 'Skiff Course';
 const [first, second] = ['1 Lofting', '2 Planking'];
+const ida = Inbox.at(demo, 'ida@yard.example');
 let seriesLink;
 let lessonLink;
 let earlierCustomer;
@@ -70,10 +72,16 @@ async function followEmail(viewer, to, subject, part) {
   await viewer.press(text.match(/https:\S+/g).find((link) => link.includes(part)));
 }
 
+async function provesAddress(viewer, inbox, button) {
+  await viewer.enter('#mail', inbox.address);
+  await viewer.press(button);
+  await viewer.enter('#code', (await inbox.next()).code);
+  await viewer.browser.press('verify');
+}
+
 async function goesFromPassToPicture(viewer) {
-  await viewer.reads('The pass is on your passkey');
+  await viewer.reads('The pass is in your account');
   await viewer.press(`${says('Watch')} “${first}”`);
-  await viewer.press(says('Sign in with a passkey'));
   await viewer.watches();
 }
 
@@ -123,8 +131,6 @@ step('she emails her earlier customers', async () => {
   ];
   await writeFile(inFolder('orders.csv'), orders.join('\r\n'), 'latin1');
   await tess.press('Claim links');
-  await tess.press('Turn recovery on');
-  await tess.press('Turn it on');
   await tess.chooseForever();
   await tess.press('Links for a whole list');
   await studio.upload(inFolder('orders.csv'), says('Import a CSV file'));
@@ -139,9 +145,9 @@ step('one of them watches, and saves the lesson', async () => {
   earlierCustomer = await newViewer();
   const { browser } = earlierCustomer;
   await followEmail(earlierCustomer, 'joerg@yard.example', 'Your pass', '/claim#');
-  await earlierCustomer.reads('Claim with a new passkey');
+  await earlierCustomer.reads('Your email address');
   assert.equal(await browser.sees('main', 'valid for'), false);
-  await earlierCustomer.press(says('Claim with a new passkey'));
+  await provesAddress(earlierCustomer, Inbox.at(demo, 'joerg@yard.example'), says('Continue with email'));
   await goesFromPassToPicture(earlierCustomer);
   await browser.screenshot('course-marked');
   const requests = await browser.run(({ video }) => {
@@ -166,8 +172,7 @@ step('a stranger watches the trailer, and joins by card', async () => {
   await phone.follow('Join for 12 EUR a month');
   await phone.reads('90 EUR One payment. It does not expire.');
   await browser.screenshot('course-buy');
-  await phone.press(says('Continue with a new passkey'));
-  await phone.enter('[name=email]', 'ida@yard.example');
+  await provesAddress(phone, ida, 'Continue');
   await phone.enter('[name=name]', 'Ida Löwe');
   await phone.press('Pay');
   await phone.reads('Your membership (12 EUR a month) renews on');
@@ -181,21 +186,20 @@ step('a stranger watches the trailer, and joins by card', async () => {
   await tab.close();
 });
 
-step('she loses her phone, and recovers her pass', async () => {
+step('she loses her phone, and signs it out from a new one', async () => {
   const lost = phone;
   phone = await newViewer();
   await phone.goto(lessonLink);
-  await phone.press('Sign in with a passkey');
-  await phone.reads('Lost your link or passkey?');
-  await phone.browser.screenshot('course-lost');
-  await phone.follow(says('Lost your link or passkey?'));
-  await phone.enter('#mail', 'Ida@yard.example ');
-  await phone.press(says('Send me my links'));
-  await followEmail(phone, 'ida@yard.example', 'Your links', '/recover#');
-  await phone.press(says('Create a new passkey'));
+  await phone.press(says('Sign in with email'));
+  await provesAddress(phone, ida, 'Email me a code');
+  await phone.watches();
+
+  await phone.goto(demo.edges[0]);
+  await phone.press(says('Your account'));
   await phone.reads('Your membership (12 EUR a month) renews on');
-  await goesFromPassToPicture(phone);
-  await awaitState(lost.browser, 'revoked');
+  await phone.browser.screenshot('course-account');
+  await phone.browser.click('#devices button', says('Sign out'));
+  await lost.browser.until('the picture is gone', ({ video }) => video.readyState === video.HAVE_NOTHING);
   await lost.browser.screenshot('course-lost-phone');
   await lost.close();
 });

@@ -33,7 +33,7 @@ go build -o "$built/" ./$here/providers ./$here/audience
 go run ./test/harness/geoip/cmd "$shared/city.mmdb" 192.0.2.0/24=50.11,8.68 198.51.100.0/24=38.91,-77.04 203.0.113.0/24=38.91,-77.04
 ffmpeg -v error -f lavfi -i testsrc2=s=640x360:r=25:d=20 -f lavfi -i sine=d=20 -c:v libx264 -preset ultrafast -c:a aac "$shared/film.mp4"
 
-# shift_clocks builds the programs for a scenario that begins a year ago. The first time, that takes five minutes.
+# shift_clocks builds the programs for a scenario that sets its clocks, which begin a year ago. The first time, that takes five minutes.
 shift_clocks() {
 	local overlay
 	overlay=$(test/harness/clock/overlay.sh)
@@ -49,7 +49,7 @@ for file in "${files[@]}"; do
 	echo "== $name"
 	# $top also names the control groups.
 	(
-		[ "$name" != year ] || shift_clocks || exit
+		! grep -q set_servers_clock "$file" || shift_clocks || exit
 		top=$shared/${shared##*/}-$name isolated $here/world.sh run_scenario "$file"
 	) || status=1
 done

@@ -194,6 +194,7 @@ step('a stranger buys, gets her email, and watches', async () => {
 
   // The link opens a new tab, which would have no authenticator.
   await customer.page.goto(await buy.getAttribute('href'));
+  await customer.page.getByText('Other ways to get it').click();
   await customer.press('Continue with a new passkey');
   await customer.page.getByLabel('Email').fill(email);
   await customer.page.getByRole('button', { name: 'Pay' }).click();
