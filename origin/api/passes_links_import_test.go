@@ -142,6 +142,17 @@ func TestPassIsRenewedByItsOrder(t *testing.T) {
 	w.want(400, nil, "POST", crewPath+":renew", `{"order_id":"1042","token_id":"1"}`)
 }
 
+func TestListSaysThatAMemberByCardGetsNoPassFromIt(t *testing.T) {
+	w := open(t, cluster{})
+	w.connect(liveKey)
+	order := w.buy(`{"price":"9 EUR","every":"month"}`)
+
+	_, notes := w.importList(crewImport+"?lasts_seconds=3153600000", "order id\n"+order+"\n")
+	if !strings.Contains(notes, "stop the membership's renewals") {
+		t.Errorf("notes: %s", notes)
+	}
+}
+
 func TestListGivesItsPassesTheValidityThatIsAskedFor(t *testing.T) {
 	w := open(t, cluster{})
 	w.link(`{"order_id":"ada@yard.example","lasts_seconds":60}`)

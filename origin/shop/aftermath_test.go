@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/node/demo/fakestripe"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/shop/cards"
 	"github.com/streamgate/streamgate/origin/shop/passes"
@@ -46,6 +47,36 @@ func TestInvoicePaidAfterItsPeriodNeedsAttention(t *testing.T) {
 		w.act(w.cards.Settle, first)
 		w.wantAttention(first, "paid_without_pass")
 	})
+}
+
+func TestUnpaidInvoiceCannotBePaidAfterJoiningAgain(t *testing.T) {
+	for name, c := range map[string]struct {
+		settings  fakestripe.Settings
+		isPayable bool
+	}{
+		"Stripe has cancelled it": {},
+		"Stripe keeps it unpaid":  {settings: fakestripe.Settings{AfterRetries: "unpaid"}},
+		"the key may not void it": {fakestripe.Settings{NoWrite: []string{"invoices"}}, true},
+	} {
+		test := func(w *world) {
+			w.must(w.stripe.Configure(c.settings))
+			sale := w.sell("month")
+			first := w.bought(sale)
+			link := w.linkOf(first)
+			w.do(w.stripe.SetDeclines(first.URL, true))
+			w.skip(3 * month)
+
+			second, err := w.try(cards.NewCheckout{Sale: sale, To: passes.Recipient{Wallet: first.wallet}, Replaces: link})
+			w.must(err)
+			w.pay(second)
+			w.wait(blockTime)
+			w.wantAccess(first, true)
+			if err := w.stripe.PayInvoice(first.URL); (err == nil) != c.isPayable {
+				w.t.Errorf("paying the old invoice: %v", err)
+			}
+		}
+		t.Run(name, func(t *testing.T) { simulate(t, setup{}, test) })
+	}
 }
 
 func TestPassesInAnotherWalletDoNotPreventAPurchase(t *testing.T) {

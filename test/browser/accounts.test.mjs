@@ -5,7 +5,7 @@ import { closeAll, openPhone } from './customers.mjs';
 import { pageOf, startSite } from './customersite.mjs';
 import { runningDemo } from './demo.mjs';
 import { changeSites, command } from './edges.mjs';
-import { Inbox } from './inbox.mjs';
+import { enterAddress, enterCode, Inbox, signIn } from './inbox.mjs';
 import { eventually, inInstagram, inspect, Shop } from './shop.mjs';
 import { story } from './story.mjs';
 import { loop } from './watchpage.mjs';
@@ -28,21 +28,6 @@ async function newDevice(options) {
   const device = await openPhone(demo, options);
   devices.push(device);
   return device;
-}
-
-async function enterAddress(page, address) {
-  await page.getByLabel('Your email address').fill(address);
-  await page.locator('form [data-action="email"]').click();
-}
-
-async function enterCode(page, code) {
-  await page.getByLabel('8-digit code').fill(code);
-  await page.locator('[data-action="verify"]').click();
-}
-
-async function signIn(page, inbox) {
-  await enterAddress(page, inbox.address);
-  await enterCode(page, (await inbox.next()).code);
 }
 
 async function getsPicture({ page, watch }) {
@@ -138,6 +123,11 @@ step('on her laptop, a second purchase is stopped before the payment', async () 
   await signIn(laptop.page, ida);
   await laptop.reads('You already have this pass');
   await inspect(laptop.page, 'accounts-owned');
+  await laptop.page.reload();
+  await laptop.page.locator('.notice', { hasText: 'You already have this pass' }).waitFor();
+  await laptop.page.getByText('Buy a second pass').click();
+  await laptop.press('Continue to payment');
+  await laptop.reads('Nothing was charged');
   assert.equal((await payments()).length, 2, 'his and hers');
 
   await laptop.press('Watch');
@@ -311,4 +301,18 @@ step('a customer with a passkey moves his pass to an account only by choice', as
   await own.reads('The pass is in your account');
   await second.page.goto(`${demo.play}#email`);
   await getsPicture(second);
+});
+
+step('five wrong codes say so, and a new one comes at once', async () => {
+  const cy = Inbox.at(demo, 'cy@typo.example');
+  const { page, press, reads } = await newDevice();
+  await page.goto(accountPage);
+  await enterAddress(page, cy.address);
+  const wrong = (await cy.next()).code === '00000000' ? '11111111' : '00000000';
+  for (let i = 0; i < 5; i++) await Promise.all([page.waitForResponse('**/v1/account:verify'), enterCode(page, wrong)]);
+  await reads('too many wrong codes');
+
+  await press('Send a new code');
+  await enterCode(page, (await cy.next()).code);
+  await reads('This account has no pass yet');
 });

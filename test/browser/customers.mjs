@@ -43,10 +43,10 @@ export async function openPhone(demo, { credentials = [], options = {}, quirks, 
       await d.press(button);
       await d.reads('The pass is on your passkey');
     },
-    /** Goes from a claimed link to the picture. */
-    async watches(title = 'First Light') {
+    /** Goes from a claimed link to the picture. `otherWays` are offered after the passkey. */
+    async watches(title = 'First Light', ...otherWays) {
       await d.press(`Watch “${title}`);
-      await d.offers('Sign in with a passkey');
+      await d.offers('Sign in with a passkey', ...otherWays);
       await d.press('Sign in with a passkey');
       await watch.awaitState('active');
       await loop(page);

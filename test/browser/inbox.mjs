@@ -1,4 +1,4 @@
-// A customer's emails with codes, as a mail server of the tests has received them.
+// A customer's emails with codes, as a mail server of the tests has received them, and the form that takes them.
 import { eventually } from './shop.mjs';
 
 const codeSubject = /^(\d{8}) is your code/;
@@ -31,4 +31,19 @@ export class Inbox {
     this.#read.add(mail.text);
     return { code: codeSubject.exec(mail.subject)[1], link: /https:\S+\/account#\S+/.exec(mail.text)[0] };
   }
+}
+
+export async function enterAddress(page, address) {
+  await page.getByLabel('Your email address').fill(address);
+  await page.locator('form [data-action="email"]').click();
+}
+
+export async function enterCode(page, code) {
+  await page.getByLabel('8-digit code').fill(code);
+  await page.locator('[data-action="verify"]').click();
+}
+
+export async function signIn(page, inbox) {
+  await enterAddress(page, inbox.address);
+  await enterCode(page, (await inbox.next()).code);
 }

@@ -53,7 +53,9 @@ before(async () => {
   const link = studio.page.getByRole('link', { name: 'See it as a stranger does' });
   video = (await link.getAttribute('href')).split('/').pop();
   await studio.page.getByRole('link', { name: 'Send claim links' }).click();
-  links = `/v1/passes/${/0x\w{40}/.exec(studio.page.url())}/claim_links`;
+  const pass = `/v1/passes/${/0x\w{40}/.exec(studio.page.url())}`;
+  await studio.api('POST', `${pass}:setEmailLogin`, { email_login: 'off' });
+  links = `${pass}/claim_links`;
   await studio.api('PUT', `/v1/videos/${video}/sites`, { sites: [site.url] });
   ({ url } = await studio.api('POST', links, { order_id: '7', name: 'Ida' }));
 });

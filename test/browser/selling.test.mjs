@@ -123,6 +123,7 @@ step('a link is claimed with one button, and cancelling its order ends the pictu
   await viewer.pages.heading('Workshop Month').waitFor();
   await viewer.pages.review('claim');
   await viewer.page.reload();
+  await viewer.page.getByText('Other ways to claim it').click();
   await viewer.pages.press('Claim with Purse');
   await viewer.page.getByRole('link', { name: 'Watch “Steam bending”' }).waitFor();
   await viewer.pages.review('claimed');

@@ -87,7 +87,7 @@ step('she gives out links, and finds who has watched and who has not claimed', a
 
   const [ida, uwe] = [await phone(), await phone()];
   await ida.claims(links[0]);
-  await ida.watches();
+  await ida.watches('First Light', 'Sign in with email');
   await uwe.claims(links[1]);
 
   await tess.goTo('Customers');

@@ -53,6 +53,7 @@ func (s *Server) calls() map[string]call {
 
 		"GET /v1/invoices":                             s.listInvoices,
 		"GET /v1/invoices/{id}/lines":                  s.listLines,
+		"POST /v1/invoices/{id}/void":                  s.voidInvoice,
 		"GET /v1/invoice_payments":                     s.listInvoicePayments,
 		"GET /v1/subscriptions":                        empty,
 		"POST /v1/subscriptions/{id}":                  s.updateSubscription,

@@ -22,6 +22,19 @@ func (s *Server) listLines(id string, form url.Values) (object, error) {
 	return linesObject(in, form), nil
 }
 
+func (s *Server) voidInvoice(id string, _ url.Values) (object, error) {
+	in := s.invoiceWith(id)
+	if in == nil {
+		return nil, missing("invoice")
+	}
+	if !in.isPayable() {
+		return nil, invalid("", "Only an open or uncollectible invoice can be voided.")
+	}
+
+	s.closeInvoice(in, "void")
+	return s.invoiceObject(in, nil), nil
+}
+
 func (s *Server) listInvoicePayments(_ string, form url.Values) (object, error) {
 	return page(s.Invoices, form, func(in *Invoice) object {
 		if in.Intent == "" || !matches(form, "invoice", in.ID) || !matches(form, "payment[payment_intent]", in.intentID()) {

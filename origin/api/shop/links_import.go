@@ -105,7 +105,7 @@ func (s *Handlers) importClaimLinks(w http.ResponseWriter, r *http.Request, cont
 	}
 
 	matches = s.dropPrivateLinks(r, &out, matches)
-	out.noticeKeptTerms(r, matches, in.lasts)
+	s.noticeKeptTerms(r, &out, matches, in.lasts)
 	wanted := make([]passes.NewOrder, len(out.Listed))
 	for i, o := range out.Listed {
 		wanted[i] = passes.NewOrder{ID: matches[i].ID, Name: o.Name, Email: o.Email, Lasts: in.lasts, PaidUntil: o.PaidUntil}
@@ -198,14 +198,19 @@ func (s *Handlers) matchOrders(r *http.Request, contract model.Address, out *imp
 
 // noticeKeptTerms notes existing orders that do not get the validity or the address that the import asks for. lasts is 0
 // if it asks for no validity.
-func (a *importAnswer) noticeKeptTerms(r *http.Request, matches []passes.Match, lasts int64) {
+func (s *Handlers) noticeKeptTerms(r *http.Request, a *importAnswer, matches []passes.Match, lasts int64) {
 	for i, m := range matches {
 		listed, known := a.Listed[i].Order, m.Order
 		if known == nil || known.IsCancelled() {
 			continue
 		}
 		hasLapsed := !known.PaidUntil.IsZero() && !known.PaidUntil.After(time.Now()) // such an order takes new terms
-		if lasts != 0 && lasts != known.Lasts && listed.PaidUntil.IsZero() && !hasLapsed {
+		keepsValidity := lasts != 0 && lasts != known.Lasts && listed.PaidUntil.IsZero() && !hasLapsed
+		switch {
+		case keepsValidity && s.Cards.Membership(*known) != nil:
+			a.notice(listed, "it has a membership by card, and gets no pass from this list: "+
+				"to give it one instead, create a link with a new order id, and stop the membership's renewals")
+		case keepsValidity:
 			a.notice(listed, "it has a link from before, which keeps its validity: to change that, cancel the order and create a new link for it")
 		}
 		if known.Withheld {

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"time"
 
+	"go.uber.org/zap"
+
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/shop/cards/entitlement"
@@ -74,6 +76,28 @@ func (s *Service) stop(ctx context.Context, o order, how entitlement.Stop) error
 		why = fault.Public(err)
 	}
 	return fault.New("origin/shop/cards", fault.Conflict, "the subscription of order %s could not be ended, so it may be charged again: %s", o.ID, why)
+}
+
+// voidOpenInvoices keeps a member who has a new order from also paying for the subscription that has ended: Stripe's
+// emails still lead to its invoices. The key need not allow that, and such a payment then needs attention.
+func (s *Service) voidOpenInvoices(ctx context.Context, replaced string) {
+	o, _ := s.orderWith(replaced)
+	api, err := s.stripe()
+	if err != nil || o.Subscription.ID == "" || o.Subscription.Runs() {
+		return
+	}
+
+	for in, err := range api.Invoices(ctx, o.Subscription.ID) {
+		if err == nil && in.Status == "open" {
+			err = api.VoidInvoice(ctx, in.ID)
+		}
+		if err != nil {
+			s.cfg.Log.Warn("invoice of a replaced membership not voided", zap.String("order", o.ID), zap.Error(err))
+		}
+		if err != nil || in.Status == "paid" {
+			return
+		}
+	}
 }
 
 // PassOrder returns the id under which a collection has the pass of an order. That is the order's own, unless a member

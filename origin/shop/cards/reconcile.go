@@ -118,6 +118,9 @@ func (r *reconciliation) stopSubscriptions(ctx context.Context) (failed error) {
 	for _, o := range r.paid[r.passOrder] {
 		if how := r.wanted.Orders[o.ID].Stop; how != entitlement.GoOn {
 			failed = errors.Join(failed, r.stop(ctx, o, how))
+			if r.successorOf(o).ID != "" {
+				r.voidOpenInvoices(ctx, o.ID)
+			}
 			hasStopped = true
 		}
 	}

@@ -146,6 +146,9 @@ func (st *settlement) run(ctx context.Context, payment string) error {
 	pass, _ := st.cfg.Passes.Holders.OfOrder(o.Contract, o.PassOrder)
 	o.Token = pass.Token
 
+	if st.was.State == Unpaid && o.State == Paid && o.Replaces != "" {
+		st.voidOpenInvoices(ctx, o.Replaces)
+	}
 	if err := st.tellNews(ctx); err != nil {
 		return err
 	}

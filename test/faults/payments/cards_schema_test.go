@@ -30,19 +30,28 @@ var (
 )
 
 // callsOfStripe is how many different calls origin/shop/cards/stripe makes. The stand-in answers no others.
-const callsOfStripe = 24
+const callsOfStripe = 25
 
 // useEveryCall has the origin make each kind of request.
 func (w *cardWorld) useEveryCall() {
 	once := w.bought(w.sell("--price", "9 EUR", "--tax", "--promotion-codes"))
 	member := w.bought(w.sell("--price", "90 EUR", "--every", "year", "--tax"))
 	w.run("cards", "refund", once.id())
-	stopped := w.bought(w.sell("--price", "9 EUR", "--every", "month"))
+	monthly := w.sell("--price", "9 EUR", "--every", "month")
+	stopped := w.bought(monthly)
 	w.must(w.stripe.AttachSchedule(stopped.URL))
 	w.run("cards", "stop-renewing", stopped.id())
 
+	overdue := w.bought(monthly)
+	w.must(w.stripe.SetDeclines(overdue.URL, true))
+
 	w.must(w.stripe.AddItems(member.URL, 12, 100))
 	w.skip(367 * day)
+	w.awaitMembership(overdue, model.MembershipEnded)
+	back := w.buyAgain(monthly, overdue)
+	w.deliverAll()
+	w.awaitCardOrder(back, "fulfilled")
+
 	w.must(w.stripe.Dispute(w.stripe.PaymentsOf(member.URL)[0], "needs_response"))
 	w.origin.Config.Origin.Cards.PollInterval = time.Second
 	w.moveOrigin()

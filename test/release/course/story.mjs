@@ -9,7 +9,6 @@ import { promisify } from 'node:util';
 import { clientOf } from '../../browser/customers.mjs';
 import { runningDemo } from '../../browser/demo.mjs';
 import { command } from '../../browser/edges.mjs';
-import { awaitState } from '../../browser/engines/viewer.mjs';
 import { Guide } from '../../browser/guide.mjs';
 import { Inbox } from '../../browser/inbox.mjs';
 import { artifact } from '../../browser/screenshots.mjs';

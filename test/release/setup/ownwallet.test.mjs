@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { after } from 'node:test';
 import { clientOf, closeAll, openPhone } from '../../browser/customers.mjs';
-import { Inbox } from '../../browser/inbox.mjs';
+import { enterCode, Inbox, signIn } from '../../browser/inbox.mjs';
 import { day, eventually, inspect, Shop } from '../../browser/shop.mjs';
 import { story } from '../../browser/story.mjs';
 import { emptySite, publish, server, site, studioURL, world } from './fixture.mjs';
@@ -28,11 +28,6 @@ after(() => closeAll([phone]));
 
 const holder = async () => (await server.cli(`passes holders ${pass}`)).holders.find((h) => h.state === 'held');
 
-async function enterCode() {
-  await page.getByLabel('8-digit code').fill((await ida.next()).code);
-  await page.locator('[data-action="verify"]').click();
-}
-
 step('a pass is delivered to her account, and cannot leave it yet', async () => {
   const { chains } = await server.cli('passes payments');
   await fund(chains[0].account);
@@ -43,9 +38,7 @@ step('a pass is delivered to her account, and cannot leave it yet', async () => 
   assert.equal((await eventually('she has the pass', holder)).in_account, true);
 
   await page.goto(`${studioURL}/account`);
-  await page.getByLabel('Your email address').fill(ida.address);
-  await page.getByRole('button', { name: 'Email me a code' }).click();
-  await enterCode();
+  await signIn(page, ida);
   await page.getByText('Move a pass to a wallet').click();
   await phone.reads('a week after it signed in');
 });
@@ -58,7 +51,7 @@ step('eight days later it moves, with a new code and a notice', async () => {
   await page.locator('#address').fill(wallet);
   await inspect(page, 'ownwallet-form');
   await page.getByRole('button', { name: 'Move the pass' }).click();
-  await enterCode();
+  await enterCode(page, (await ida.next()).code);
   await phone.reads('Your pass is on its way');
 
   await eventually('her wallet has it', async () => (await holder())?.wallet.toLowerCase() === wallet.toLowerCase());

@@ -201,7 +201,7 @@ step('a stranger buys, gets her email, and watches', async () => {
   await customer.reads('The pass is on your passkey');
   assert.match((await mailTo(email)).text, /Film Club/);
 
-  await customer.watches('film');
+  await customer.watches('film', 'Sign in with email');
   await customer.watch.awaitFrames(5);
 });
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"iter"
+	"net/http"
 	"net/url"
 )
 
@@ -111,6 +112,11 @@ func (c *Client) Invoices(ctx context.Context, subscription string) iter.Seq2[In
 func (c *Client) PaidInvoices(ctx context.Context, subscription string) ([]Invoice, error) {
 	query := url.Values{"subscription": {subscription}, "status": {"paid"}, "limit": {"50"}, "expand[]": {"data.payments"}}
 	return firstPage[Invoice](ctx, c, "/v1/invoices", query)
+}
+
+// VoidInvoice makes an open invoice unpayable, for good.
+func (c *Client) VoidInvoice(ctx context.Context, id string) error {
+	return c.call(ctx, http.MethodPost, "/v1/invoices/"+url.PathEscape(id)+"/void", nil, nil)
 }
 
 func (c *Client) linesOf(ctx context.Context, invoice string) (lines []InvoiceLine, err error) {

@@ -8,6 +8,7 @@ export interface Device {
   id: string;
   browser?: string;
   system?: string;
+  created_at: string;
   used_at: string;
   current?: boolean;
 }

@@ -19,6 +19,21 @@ export class Buyer {
     return this.account ? '' : awaitedAddress();
   }
 
+  /** Fails unless the device is still signed in to the account that the page shows. Afterwards it shows the device's. */
+  async confirm(withPasses = false): Promise<void> {
+    const now = await readAccount(withPasses);
+    if (now && now.wallet === this.account?.wallet) return;
+
+    this.account = now;
+    if (!now) throw new Error(t('This device was signed out. Sign in again.'));
+    throw new Error(t('Another tab has changed the account. Check the address, and try again.'));
+  }
+
+  /** Whether the device is signed in to the account with this wallet. */
+  has(wallet = ''): boolean {
+    return this.account?.wallet.toLowerCase() === wallet.toLowerCase();
+  }
+
   /**
    * Has the address proved, unless it is the account's. Reports whether to go on: not if the buyer has turned back, or
    * has continued in another tab.

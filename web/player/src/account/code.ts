@@ -1,4 +1,5 @@
 // Proving an address: the field for it, and then the page for its code.
+import { Problem } from '../api/api';
 import { note, show, view } from '../claim/view';
 import { t } from '../lang';
 import { button } from '../ui/choice';
@@ -9,6 +10,8 @@ const stored = 'streamgate:code';
 const codeTime = 600_000; // ms
 /** The origin sends an address one email a minute. */
 const resendAfter = 62_000; // ms
+/** So many wrong codes end the right one, which the origin does not tell, because anybody can guess. */
+const mostGuesses = 5;
 
 /** An email whose code has not been entered. Apps reload their page while it is read. */
 interface Pending {
@@ -100,6 +103,7 @@ class CodePage {
   private sentAt = pending()?.at ?? 0;
   private isDelayed = false;
   private isChecking = false;
+  private guesses = 0;
   private end: (outcome: Outcome) => void = () => undefined;
 
   constructor(private readonly proof: Proof) {}
@@ -108,6 +112,7 @@ class CodePage {
     const { email, next, confirms } = this.proof;
     this.isDelayed = (await call<{ delayed?: boolean }>('sendCode', { email, next })).delayed ?? false;
     this.sentAt = Date.now();
+    this.guesses = 0;
     if (!confirms) notePending({ email, at: this.sentAt });
   }
 
@@ -143,14 +148,15 @@ class CodePage {
       this.end('code');
     } catch (e) {
       this.isChecking = false;
-      view.problem = explain(e);
+      if (e instanceof Problem && e.status === 403) this.guesses++;
+      view.problem = this.guesses < mostGuesses ? explain(e) : t('There were too many wrong codes. Ask for a new one.');
       this.draw();
       this.digits.select();
     }
   }
 
   private async resend(): Promise<void> {
-    const isTooSoon = Date.now() - this.sentAt < resendAfter;
+    const isTooSoon = Date.now() - this.sentAt < resendAfter && this.guesses < mostGuesses;
     view.problem = isTooSoon ? t('The email can take a minute. Wait for it before you ask for another.') : '';
     if (!isTooSoon) await this.send().catch((e: unknown) => (view.problem = explain(e)));
     this.draw(view.problem ? '' : t('A new code is on its way.'));

@@ -1,6 +1,6 @@
 // A customer's account: what they have, what they have paid, and where they are signed in.
 import { note, secondary, show, view } from '../claim/view';
-import { t } from '../lang';
+import { spoken, t } from '../lang';
 import { endedText } from '../pass/ending';
 import { planLinks } from '../pass/plans';
 import { amountText, canBeMended, dayOf, isRunning, membershipText, otherPlans, portalChoice } from '../pass/price';
@@ -47,6 +47,12 @@ function passRow(pass: AccountPass): HTMLElement {
   if (pass.ended && again?.href) ways.push(link(t('Get another pass'), 'offer', again.href));
   else if (first && pass.state === 'claimed') ways.push(link(t('Watch'), 'watch', `${first.url}#email`));
   return row(pass.pass_name, stateOf(pass), ...ways);
+}
+
+/** After a change of plan, the old pass runs out beside the new one, and would look like a second purchase. */
+function withoutFormerPlans(all: AccountPass[]): AccountPass[] {
+  const isFormer = (p: AccountPass): boolean => p.membership?.reason === 'replaced';
+  return all.filter((p) => !isFormer(p) || !all.some((next) => next.contract === p.contract && !isFormer(next)));
 }
 
 function membership(pass: AccountPass): HTMLElement[] {
@@ -103,7 +109,9 @@ function deviceRow(d: Device, act: Act): HTMLElement {
     action: 'sign-out-device',
     run: () => act(() => call('signOut', { device: d.id })),
   };
-  return row(name, t('Last used on {date}', { date: dayOf(d.used_at) }), button(signOut));
+  const time = new Date(d.created_at).toLocaleString(spoken(), { dateStyle: 'long', timeStyle: 'short' });
+  const when = `${t('Added on {time}', { time })} · ${t('Last used on {date}', { date: dayOf(d.used_at) })}`;
+  return row(name, when, button(signOut));
 }
 
 /** `signedOut` is called once this device is. */
@@ -120,7 +128,8 @@ export function showOverview(account: Account, signedOut: () => void, news = '')
     else signedOut();
   };
 
-  const { passes = [], other_passes: others = [], home_url: home } = account;
+  const { other_passes: others = [], home_url: home } = account;
+  const passes = withoutFormerPlans(account.passes ?? []);
   const isUrgent = (p: AccountPass): boolean => canBeMended(p.membership);
   const empty = t('This account has no pass yet. If you have bought one, you may have used another address.');
 

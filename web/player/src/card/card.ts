@@ -140,9 +140,11 @@ export class Card {
     const awaitsRenewal = !!endOf(this.parts.store.now.refusal);
     const first = passes.shift() ?? (awaitsRenewal ? check.shift() : accounts.shift());
     const isSale = (c: Choice): boolean => c.action !== 'offer';
+    // Whoever has used the wrong address must see that way out before buying again.
+    const isOtherAddress = (c: Choice): boolean => c.action === 'email' && this.parts.login.usesEmail;
     return {
-      main: first ? [{ ...first, main: true }, ...passes.filter(isSale)] : [],
-      more: { passes: passes.filter((c) => !isSale(c)), accounts, check },
+      main: first ? [{ ...first, main: true }, ...passes.filter(isSale), ...accounts.filter(isOtherAddress)] : [],
+      more: { passes: passes.filter((c) => !isSale(c)), accounts: accounts.filter((c) => !isOtherAddress(c)), check },
     };
   }
 }

@@ -6,6 +6,7 @@ import { Problem } from '../api/api';
 import { lacksPasskeys } from '../browser/inapp';
 import { t } from '../lang';
 import { portalChoice } from '../pass/price';
+import { neverEnds } from '../pass/validity';
 import { identify } from '../passkey/authenticator';
 import { create } from '../passkey/create';
 import { PasskeyError, siteMovedText } from '../passkey/error';
@@ -37,6 +38,8 @@ class BuyPage {
   /** The buyer knows that their address has the pass elsewhere. */
   private wantsAnother = false;
   private member: Member | undefined;
+  /** The link has a membership in an account that this device is not signed in to. */
+  private needsOtherAccount = false;
   private readonly buyer = new Buyer();
 
   constructor(private sale: Sale) {
@@ -48,23 +51,29 @@ class BuyPage {
     watchWallets(() => this.draw());
     const paid = query.get('paid');
     if (paid) return this.checkouts.follow(paid);
-    const earlier = await this.checkouts.earlier();
+    // An account keeps its passes if email sign-in is turned off.
+    const [earlier] = await Promise.all([this.checkouts.earlier(), this.buyer.read(true)]);
     if (earlier.isUnseen) return this.checkouts.follow();
 
-    if (this.sale.email_login) await this.buyer.read(true);
     await this.useLink(handedOver || this.linkInAccount() || earlier.link);
     const { member } = this;
     if (this.price && member?.has(this.price)) this.price = this.sale.prices.find((p) => !member.has(p)) ?? this.price;
     this.busy = false;
     this.draw();
 
-    if (this.price && this.sale.email_login && this.buyer.awaited)
-      await this.payByEmail(this.price, this.buyer.awaited);
+    if (this.price && this.asksForEmail && this.buyer.awaited) await this.payByEmail(this.price, this.buyer.awaited);
   }
 
+  private get asksForEmail(): boolean {
+    return !!this.sale.email_login || this.needsOtherAccount;
+  }
+
+  /** A link alone changes no account's plan, or Stripe would get another address, or somebody else's money. */
   private async useLink(link: string): Promise<void> {
-    this.ownLink = link;
-    this.member = await Member.of(link, this.sale);
+    const member = await Member.of(link, this.sale);
+    this.needsOtherAccount = !!member?.isInAccount && !this.buyer.has(member.wallet);
+    this.ownLink = this.needsOtherAccount ? this.linkInAccount() : link;
+    this.member = this.needsOtherAccount ? await Member.of(this.ownLink, this.sale) : member;
   }
 
   /** The account's newest pass of this collection. */
@@ -90,14 +99,26 @@ class BuyPage {
         view.problem = explainForAccount(e);
         return false;
       });
+      const isExpected = this.needsOtherAccount;
       if (this.buyer.account) await this.useLink(this.linkInAccount());
-      if (goesOn && this.member?.isRunning) view.problem = t('You are already a member. Nothing was charged.');
+      if (goesOn && this.member?.isRunning && !isExpected)
+        view.problem = t('You are already a member. Nothing was charged.');
       this.busy = false;
       goesOn &&= !this.member?.isRunning; // they must first read what a change of plan means
     }
 
-    if (goesOn) await this.pay(price, async () => toAccount);
+    if (goesOn) await this.payForAccount(price);
     else this.draw();
+  }
+
+  private payForAccount(price: Price): Promise<void> {
+    return this.pay(price, async () => {
+      await this.buyer.confirm(true).catch(async (e: unknown) => {
+        await this.useLink(this.linkInAccount());
+        throw e;
+      });
+      return toAccount;
+    });
   }
 
   private draw(): void {
@@ -126,19 +147,35 @@ class BuyPage {
     this.draw();
   }
 
-  /** A member whose link this browser lacks must not take the ways below for a change of plan. */
+  /** What the buyer has already. A member without their link must not take the ways below for a change of plan. */
   private status(): HTMLElement[] {
-    if (this.member?.isRunning) return this.member.status();
+    const notice = (text: string): HTMLElement => make('p', { class: 'notice' }, text);
+    const { account } = this.buyer;
+    const who = account && this.member?.isInAccount ? [note(t('Signed in as {email}', { email: account.email }))] : [];
+    const other = this.needsOtherAccount
+      ? [notice(t('To change the membership of your link, sign in with its email address.'))]
+      : [];
+    if (this.member?.isRunning) return [...other, ...who, ...this.member.status()];
+    if (this.needsOtherAccount) return other;
+    if (this.ownsForGood()) return [notice(t('You already have this pass.'))];
     if (!query.has('member') && this.refusal !== '/membership') return [];
 
     const text = t('To change plans, open the link of your pass, or cancel your membership first.');
-    return [make('p', { class: 'notice' }, text), secondary(portalChoice(this.sale))];
+    return [notice(text), secondary(portalChoice(this.sale))];
+  }
+
+  private ownsForGood(): boolean {
+    const pass = this.passInAccount();
+    return !!pass && !pass.membership && (!pass.ends_at || neverEnds(pass.ends_at));
   }
 
   private ways(price: Price): Node[] {
     const { member } = this;
-    const theirs = member?.offer(price, () => void this.pay(price, async () => ({}))) ?? [];
-    if (!member?.isRunning && !query.has('member')) return [...theirs, ...this.waysToPay(price)];
+    const change = (): void =>
+      void (member?.isInAccount ? this.payForAccount(price) : this.pay(price, async () => ({})));
+    const theirs = member?.offer(price, change) ?? [];
+    const hasIt = member?.isRunning || query.has('member') || this.ownsForGood();
+    if (!hasIt || this.needsOtherAccount) return [...theirs, ...this.waysToPay(price)];
     return [...theirs, fold(t('Buy a second pass'), view.problem !== '' || hasTyped(), ...this.waysToPay(price))];
   }
 
@@ -151,10 +188,14 @@ class BuyPage {
     const passkeys = this.passkeyChoices(price);
     const otherWays = (open: boolean, ...content: Node[]): Node[] =>
       content.length > 0 ? [fold(t('Other ways to get it'), open || hasTyped(), ...content)] : [];
-    if (this.sale.email_login) {
+    if (this.asksForEmail) {
       const usable = lacksPasskeys() ? [] : passkeys;
       const labels = { known: t('Continue to payment'), unknown: t('Continue') };
-      const redraw = (): void => void this.useLink('').then(() => this.draw());
+      const redraw = (): void => {
+        this.ownLink = '';
+        this.member = undefined;
+        this.draw();
+      };
       const hasPasskey = usable.length > 0 && !!known() && !this.buyer.account;
       return [
         ...(hasPasskey ? [this.member ? secondary(usable.slice(0, 1)) : choices(usable.slice(0, 1))] : []),
@@ -214,10 +255,9 @@ class BuyPage {
     let to = {};
     try {
       to = await recipient(); // first, because a passkey's prompt must follow the press at once
-      const byEmail = to === toAccount || !!this.member?.isInAccount;
       const request = this.wantsAnother ? { ...to, another: true } : to;
       if (!(await this.hasNewCaveat(price, to)))
-        return await this.checkouts.start(price.sale, request, this.member?.link ?? '', byEmail);
+        return await this.checkouts.start(price.sale, request, this.member?.link ?? '', to === toAccount);
       view.problem = t('Nothing was charged yet. Read this first, and continue if you still want the pass.');
     } catch (e) {
       this.refusal = fieldOf(e);
@@ -238,7 +278,7 @@ class BuyPage {
   private buyAnother(price: Price): void {
     this.wantsAnother = true;
     this.busy = false;
-    void this.pay(price, async () => toAccount);
+    void this.payForAccount(price);
   }
 
   /** Only now is the buyer known, and the creator may have changed the videos while this page was open. */

@@ -10,7 +10,7 @@ import { together } from '../text/words';
 import type { Choice } from '../ui/choice';
 import { make } from '../ui/dom';
 import { addressForm, type Chosen, hasTyped, walletChoices } from './destination';
-import { accountFold } from './email';
+import { accountFold, buyer } from './email';
 import { type Act, type Claim, passkeyOf, secret } from './link';
 import { domainOf, moveChoices, moveTo } from './passkey';
 import { showStranded } from './stranded';
@@ -46,7 +46,7 @@ export function showClaimed(c: Claim, act: Act): void {
     ...(c.ends_at && !c.ended && !c.membership ? validity(c, c.ends_at) : []),
     ...course(c),
     ...(c.ends_at && !c.ended && c.membership ? validity(c, c.ends_at) : []), // watching comes first
-    ...(c.in_account ? [secondary([toAccountPage])] : []),
+    ...(c.in_account && !isInOtherAccount(c) ? [secondary([toAccountPage])] : []),
     ...((c.free && !c.in_account) || view.triesElsewhere ? [linkToCopy()] : []),
     ...(c.device_bound ? [make('p', { class: 'notice' }, onlyHere)] : []),
     ...(domain && c.email_login ? [accountFold(c, act)] : []),
@@ -56,13 +56,19 @@ export function showClaimed(c: Claim, act: Act): void {
   );
 }
 
-/** Tells a page of an edge where the pass is. */
-const fragmentOf = (c: Claim): string => (c.in_account ? '#email' : fragmentFor(passkeyOf(c)));
+/** On a shared computer, the device may be signed in to somebody else's. */
+const isInOtherAccount = (c: Claim): boolean => !!c.in_account && !!buyer.account && !buyer.has(c.wallet);
+
+/** Leads to a page of an edge, and tells it where the pass is. */
+function hrefOf(c: Claim, url: string): string {
+  if (isInOtherAccount(c)) return `/account?${new URLSearchParams({ return: url, prompt: 'other' })}`;
+  return url + (c.in_account ? '#email' : fragmentFor(passkeyOf(c)));
+}
 
 const link = (c: Claim, label: string, action: string, url: string): Choice => ({
   label,
   action,
-  href: url + fragmentOf(c),
+  href: hrefOf(c, url),
   run: () => undefined,
 });
 
@@ -74,7 +80,7 @@ function course(c: Claim): HTMLElement[] {
   if (rest.length === 0) return [choices([start])];
   const items = rest.map((v, i) => {
     const beginsCourse = v.course && v.course !== c.videos[i]?.course;
-    const title = make('a', { href: v.url + fragmentOf(c), dir: 'auto' }, v.title);
+    const title = make('a', { href: hrefOf(c, v.url), dir: 'auto' }, v.title);
     return make('li', {}, ...(beginsCourse ? [make('b', { dir: 'auto' }, v.course ?? '')] : []), title);
   });
   const home = c.home_url ? [link(c, t('All your videos'), 'home', c.home_url)] : [];
@@ -126,6 +132,10 @@ function showEnded(c: Claim, endedAt: string): void {
 }
 
 function whereItIs(c: Claim): string {
+  if (isInOtherAccount(c))
+    return t('This device is signed in as {email}, but the pass is in another account. Sign in with its address.', {
+      email: buyer.account?.email ?? '',
+    });
   if (c.in_account) return t('The pass is in your account. Sign in with your email address on any device.');
   if (!c.passkey)
     return t('The pass went to the wallet {wallet}. Sign in with it to watch.', { wallet: short(c.wallet ?? '') });

@@ -16,7 +16,11 @@ function here(): string {
 }
 
 export function claimByEmail(c: Claim, act: Act, email: string): void {
-  act(async () => ((await buyer.signIn(email, here())) ? claimFor(c, toAccount) : c));
+  act(async () => {
+    if (!(await buyer.signIn(email, here()))) return c;
+    await buyer.confirm();
+    return claimFor(c, toAccount);
+  });
 }
 
 export function emailWay(c: Claim, act: Act, main: boolean): Node[] {

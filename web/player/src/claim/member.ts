@@ -48,6 +48,10 @@ export class Member {
     return !!this.claim.in_account;
   }
 
+  get wallet(): string {
+    return this.claim.wallet ?? '';
+  }
+
   /** Whether they pay for that interval already. */
   has(price: Price): boolean {
     return this.membership.state === 'active' && price.every === this.membership.every;

@@ -108,7 +108,7 @@ async function startClaim(): Promise<void> {
   try {
     claim = await whenAvailable(read);
     view.picture = claim.picture ?? '';
-    if (claim.email_login) await buyer.read();
+    if (claim.email_login || claim.in_account) await buyer.read();
     render();
     if (claim.state === 'open' && claim.email_login && buyer.awaited) claimByEmail(claim, act, buyer.awaited);
   } catch (e) {

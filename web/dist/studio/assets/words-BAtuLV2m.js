@@ -1,1 +1,0 @@
-import{yn as e}from"./frame-DG7hy_fz.js";var t=t=>/^[a-z]+ /.test(t)?e(t):t;export{t};
