@@ -47,6 +47,7 @@ func (w *cardWorld) useEveryCall() {
 
 	w.must(w.stripe.AddItems(member.URL, 12, 100))
 	w.skip(367 * day)
+	w.run("cards", "settle", overdue.id())
 	w.awaitMembership(overdue, model.MembershipEnded)
 	back := w.buyAgain(monthly, overdue)
 	w.deliverAll()

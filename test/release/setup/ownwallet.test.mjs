@@ -6,6 +6,7 @@ import { enterCode, Inbox, signIn } from '../../browser/inbox.mjs';
 import { day, eventually, inspect, Shop } from '../../browser/shop.mjs';
 import { story } from '../../browser/story.mjs';
 import { emptySite, publish, server, site, studioURL, world } from './fixture.mjs';
+import { awaitSite } from './member.mjs';
 import { chain, fund, mailsTo, rpc, startProviders } from './providers.mjs';
 
 async function setClocks(days) {
@@ -15,7 +16,9 @@ async function setClocks(days) {
 
 await setClocks(0);
 await emptySite(await startProviders());
+// That program's clock can be shifted.
 await server.run('systemctl stop streamgate; cp streamgate /usr/bin/; systemctl start streamgate');
+await awaitSite(studioURL);
 
 const step = story();
 const ida = new Inbox('ida@yard.example', () => mailsTo('ida@yard.example'));
