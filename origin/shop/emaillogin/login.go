@@ -14,7 +14,7 @@ import (
 )
 
 const (
-	// loginTime exceeds that of any login at an edge, with its renewals and its last session.
+	// loginTime is longer than any login can last at an edge, including its renewals and its last session.
 	loginTime = 31*24*time.Hour + 12*time.Hour
 	// maxLogins limits those that a device remembers. Another ends the oldest, so that none escapes a sign-out.
 	maxLogins = 50

@@ -1,7 +1,6 @@
 package passes
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"math/big"
@@ -140,7 +139,10 @@ func (s Claims) checkFree(f FreeClaim) (c *collection, o order, secret string, e
 		err = fault.New("origin/shop/passes", fault.Conflict, "the link of this pass was replaced")
 	default:
 		o.Sale, o.Lasts, o.Generation = one.Contract, one.Lasts, 1
-		err = cmp.Or(c.checkDelivery(f.To), s.roomForFree(c, one))
+		err = c.checkDelivery(f.To)
+		if err == nil {
+			err = s.roomForFree(c, one)
+		}
 	}
 	return c, o, secret, err
 }

@@ -116,9 +116,13 @@ func errRecovered(o *order) error {
 // startMove commits a move, which uses up a replacement link. Needs s.mu.
 func (s Claims) startMove(c *collection, o order, to Recipient) (err error) {
 	p := c.passes[o.Number]
-	if err := cmp.Or(c.checkResale(o.Number, to), c.checkDelivery(to)); err != nil {
+	if err := c.checkResale(o.Number, to); err != nil {
 		return err
 	}
+	if err := c.checkDelivery(to); err != nil {
+		return err
+	}
+
 	if to.Wallet != p.owner() {
 		if p, err = p.with(change{Kind: move, From: p.owner(), To: to.Wallet, Passkey: to.Passkey.Key, ByTeam: o.Replacing}); err != nil {
 			return err

@@ -33,9 +33,10 @@ async function opened({
   position.resumeAt(stoppedAt('v'), linked);
   const sync = new PositionSync('v', video, position, { positionUrl }, true);
   sync.listen(new AbortController().signal);
+  const resume = vi.spyOn(sync as unknown as { resume(): Promise<void> }, 'resume'); // begin does not wait for it
   sync.begin('0xA');
   video.currentTime = position.start;
-  await new Promise((done) => setTimeout(done, 20));
+  await resume.mock.results[0]?.value;
   return { video, sync };
 }
 
