@@ -79,7 +79,7 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 	if err != nil {
 		return err
 	}
-	pages.DressIn(r.siteLook())
+	pages.DressIn(r.claimPageLook())
 	members, err := r.newWallets()
 	if err != nil {
 		return err

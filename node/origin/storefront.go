@@ -2,6 +2,7 @@ package origin
 
 import (
 	"os"
+	"strings"
 
 	"go.uber.org/zap"
 
@@ -31,6 +32,16 @@ func (r *role) siteLook() func() studio.Look {
 		} else if len(look.Logo) == 0 {
 			look.Logo = edge.Logo
 		}
+		return look
+	}
+}
+
+// claimPageLook adds today's address of the viewers' pages, which follows the edges.
+func (r *role) claimPageLook() func() studio.Look {
+	siteLook := r.siteLook()
+	return func() studio.Look {
+		look := siteLook()
+		look.SiteURL = strings.TrimSuffix(r.watchURL(""), "/watch/")
 		return look
 	}
 }

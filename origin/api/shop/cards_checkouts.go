@@ -26,20 +26,24 @@ const byLink = "link"
 type checkoutRequest struct {
 	Sale     string `json:"sale"`
 	Video    string `json:"video"`
+	Series   string `json:"series"`
 	Earlier  string `json:"earlier"`
 	Replaces string `json:"replaces"`
 	Another  bool   `json:"another"`
 	recipientBody
 }
 
-// startCheckout answers POST /v1/checkouts {sale, video, earlier, replaces, another} with a recipient as for a claim, or
-// with deliver: "link" for none.
+// startCheckout answers POST /v1/checkouts {sale, video, series, earlier, replaces, another} with a recipient as for a
+// claim, or with deliver: "link" for none.
 func (s *Handlers) startCheckout(w http.ResponseWriter, r *http.Request, in checkoutRequest) (err error) {
 	n := cards.NewCheckout{Sale: in.Sale, Earlier: in.Earlier, Replaces: in.Replaces, Client: fairshare.Client(r.RemoteAddr).String()}
 	n.IsAnother = in.Another
 	n.IsBacked = func(link passes.Order) bool { return s.backsLink(link.Maker) }
 	if len(in.Video) <= rest.MaxID { // it only decides which video is listed first
 		n.Video = model.VideoID(in.Video)
+	}
+	if len(in.Series) <= rest.MaxID {
+		n.Series = model.SeriesID(in.Series)
 	}
 
 	switch {

@@ -16,7 +16,8 @@ import (
 	"github.com/streamgate/streamgate/origin/shop/cards"
 )
 
-// shopBody is what anybody who knows a sale's id may learn. It names no video that the request has not named.
+// shopBody is what anybody who knows a sale's id may learn. It reveals no unlisted video or series, unless
+// the request names a page that leads there.
 type shopBody struct {
 	Pass          string      `json:"pass_name"`
 	Contract      string      `json:"contract"`
@@ -31,6 +32,9 @@ type shopBody struct {
 	EmailLogin    bool        `json:"email_login,omitempty"` // it can be bought for an email account
 	SiteMoved     bool        `json:"site_moved,omitempty"`  // some customers' passkeys are stranded
 
+	Course  shopCourse `json:"course,omitzero"`
+	SiteURL string     `json:"site_url,omitempty"` // the home page
+
 	Videos catalog.Stock     `json:"videos,omitempty"`
 	Plans  []model.OfferPlan `json:"plans,omitempty"`
 	// WatchURL is the page of the request's video, on which sales on the chain are bought.
@@ -38,6 +42,16 @@ type shopBody struct {
 	// MorePlans is true if that page may have sales of collections that were not made here.
 	MorePlans bool      `json:"more_plans,omitempty"`
 	Overlaps  []overlap `json:"overlaps,omitempty"`
+}
+
+// shopCourse is what the buyer is about to buy, and the way back to it.
+type shopCourse struct {
+	Title    string  `json:"title"`
+	URL      string  `json:"url"`
+	Count    int     `json:"count"`
+	Duration float64 `json:"duration_seconds"`
+	Cover    string  `json:"cover,omitempty"`
+	IsSeries bool    `json:"is_series"`
 }
 
 type shopPrice struct {
@@ -48,13 +62,14 @@ type shopPrice struct {
 }
 
 type saleRequest struct {
-	Sale  string        `json:"sale"`
-	Video model.VideoID `json:"video"`
+	Sale   string         `json:"sale"`
+	Video  model.VideoID  `json:"video"`
+	Series model.SeriesID `json:"series"`
 	recipientBody
 }
 
-// readCardSale answers POST /v1/checkouts:readSale {sale, video}, which may have a recipient as for a claim. So nobody
-// makes a passkey or pays in vain.
+// readCardSale answers POST /v1/checkouts:readSale {sale, video, series}, which may have a recipient as for a claim. So
+// nobody makes a passkey or pays in vain.
 func (s *Handlers) readCardSale(w http.ResponseWriter, r *http.Request, in saleRequest) error {
 	shop, err := s.Cards.Shop(in.Sale)
 	if err != nil {
@@ -88,11 +103,40 @@ func (s *Handlers) readCardSale(w http.ResponseWriter, r *http.Request, in saleR
 	if out.Plans == nil && from.ID == "" {
 		out.Plans = prices
 	}
+
+	out.SiteURL = s.Cluster.HomeURL()
+	out.Course, err = s.courseOf(r.Context(), pass, model.PromotedOn{Series: in.Series, Video: in.Video})
+	if err != nil {
+		return err
+	}
+
 	out.Picture, _ = s.Labels.Picture(pass.Contract) // the page works without one
 	out.PasskeyDomain = s.passkeyDomain()
 	out.EmailLogin = shop.Collection.EmailLogin && s.Mail.IsOn()
 	out.SiteMoved = s.Passes.Buyers.HasStranded()
 	return rest.Send(w, http.StatusOK, out)
+}
+
+// courseOf returns zero if nothing may be shown, or there is no edge.
+func (s *Handlers) courseOf(ctx context.Context, pass model.TokenRef, from model.PromotedOn) (shopCourse, error) {
+	site := s.siteURL()
+	f, err := s.Offers.Featured(ctx, pass, from)
+	if err != nil || f.Count == 0 || site == "" {
+		return shopCourse{}, err
+	}
+
+	out := shopCourse{Title: f.Title, Count: f.Count, Duration: f.Duration.Seconds(), IsSeries: f.IsSeries}
+	if f.Series != "" {
+		out.URL = site + "/series/" + string(f.Series)
+		out.Cover = site + "/v1/series/" + string(f.Series) + "/cover.jpg"
+		return out, nil
+	}
+
+	out.URL = s.Cluster.WatchURL(f.Video)
+	if f.HasPoster {
+		out.Cover = posterURL(site, f.Video)
+	}
+	return out, nil
 }
 
 // cameFrom returns the video that has led a buyer here; zero if there is none, or viewers cannot find it.

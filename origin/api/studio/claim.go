@@ -15,7 +15,13 @@ type Look struct {
 	brand.Brand
 	Logo      []byte
 	PublicURL string // of the origin, for link previews
+	SiteURL   string // of the viewers' pages, which have the covers and posters; may be empty
 	SendsMail bool   // buyers can ask for their links again
+}
+
+func (l Look) equals(other Look) bool {
+	return l.Brand == other.Brand && bytes.Equal(l.Logo, other.Logo) &&
+		l.SiteURL == other.SiteURL && l.SendsMail == other.SendsMail
 }
 
 // claimPage is the page in one look.
@@ -51,7 +57,7 @@ func (p *Pages) ClaimPage(w http.ResponseWriter, r *http.Request) error {
 // claimPage returns the page in the present look.
 func (p *Pages) claimPage() *claimPage {
 	look := p.look()
-	if c := p.dressed.Load(); c != nil && c.look.Brand == look.Brand && bytes.Equal(c.look.Logo, look.Logo) {
+	if c := p.dressed.Load(); c != nil && c.look.equals(look) {
 		return c
 	}
 	c, picture := &claimPage{look: look}, ""
@@ -69,6 +75,7 @@ func (p *Pages) claimPage() *claimPage {
 		page := look.Dress(built.Plain, brand.Dressing{LogoPath: c.logoPath, Head: preview})
 		c.page = webfile.New(built.ContentType, webfile.Hash(page), page)
 		c.policy = strings.Replace(policy, "style-src 'self'", "style-src 'self'"+brand.Sources(brand.InlineStyle, page), 1)
+		c.policy = strings.Replace(c.policy, "img-src 'self'", strings.TrimSpace("img-src 'self' "+look.SiteURL), 1)
 	}
 	p.dressed.Store(c)
 	return c

@@ -44,3 +44,21 @@ func TestClaimPageHasTheBrandAndItsLogoRunsNoScript(t *testing.T) {
 		t.Errorf("the logo has the policy %q", policy)
 	}
 }
+
+func TestClaimPageMayShowPicturesFromTodaysSite(t *testing.T) {
+	p, err := studio.New(web.Studio(), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for _, site := range []string{"https://old.example", "https://new.example:8443"} {
+		p.DressIn(func() studio.Look { return studio.Look{SiteURL: site} })
+		w := httptest.NewRecorder()
+		if err := p.ClaimPage(w, httptest.NewRequest("GET", "/buy", nil)); err != nil {
+			t.Fatal(err)
+		}
+		if policy := w.Header().Get("Content-Security-Policy"); !strings.Contains(policy, "img-src 'self' "+site+" data:;") {
+			t.Errorf("at %s, the policy is %q", site, policy)
+		}
+	}
+}

@@ -65,6 +65,7 @@ type NewCheckout struct {
 	Sale    string
 	To      passes.Recipient // with an Email only if the buyer has proved it
 	Video   model.VideoID    // that the buyer came from; may be empty
+	Series  model.SeriesID   // likewise
 	Earlier string           // the secret of this browser's last checkout, if it does not know how that ended
 	Client  string           // the network address, for its limits
 	// Replaces is the secret of a member's link. It counts only if To has that pass, or is zero and so stands for its holder.
@@ -136,7 +137,7 @@ func (s *Service) Checkout(ctx context.Context, n NewCheckout) (Checkout, error)
 		return Checkout{}, errPaused
 	}
 
-	page, err := s.open(ctx, a, sale, t, s.sessionFor(sale, c.Name, t, n.Video))
+	page, err := s.open(ctx, a, sale, t, s.sessionFor(sale, c.Name, t, n))
 	if err != nil {
 		s.cfg.Passes.Checkouts.Release(t.Contract, t.Order)
 		return Checkout{}, s.forBuyer(ctx, sale, err)
@@ -168,12 +169,15 @@ func (s *Service) forBuyer(ctx context.Context, sale Sale, err error) error {
 	return errPaused
 }
 
-func (s *Service) sessionFor(sale Sale, name string, t signedOrder, video model.VideoID) stripe.NewSession {
+func (s *Service) sessionFor(sale Sale, name string, t signedOrder, from NewCheckout) stripe.NewSession {
 	n := s.newSession(sale, name)
 	n.Reference, n.Metadata, n.Labels = t.Order, s.metadataOf(t), map[string]string{orderLabel: t.Order}
 	n.Email = t.To.Email
-	if video != "" {
-		n.CancelURL += "&video=" + url.QueryEscape(string(video))
+	if from.Video != "" {
+		n.CancelURL += "&video=" + url.QueryEscape(string(from.Video))
+	}
+	if from.Series != "" {
+		n.CancelURL += "&series=" + url.QueryEscape(string(from.Series))
 	}
 	n.SuccessURL = n.CancelURL + "&paid=" + t.Order
 	return n

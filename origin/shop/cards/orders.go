@@ -55,7 +55,8 @@ type order struct {
 	// Release 0.5 drops the rest, so such an order is read from Stripe again.
 	HasFacts      bool                `json:"has_facts,omitempty"`
 	Money         entitlement.Payment `json:"money,omitzero"`
-	Troubled      []string            `json:"troubled,omitempty"` // its payments with a dispute or a failed refund
+	FirstAmount   Money               `json:"first_amount,omitzero"` // what its checkout has charged
+	Troubled      []string            `json:"troubled,omitempty"`    // its payments with a dispute or a failed refund
 	FailedRefunds int                 `json:"failed_refunds,omitempty"`
 	// FailedPart describes a failed refund that Refund would not repeat: a partial one, or that of an earlier payment.
 	FailedPart string `json:"failed_part,omitempty"`

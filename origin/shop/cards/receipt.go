@@ -16,6 +16,29 @@ type Receipt struct {
 	Link string `json:"link_secret,omitempty"`
 	// Duplicate is true if another order for the same wallet pays for the same time.
 	Duplicate bool `json:"duplicate,omitempty"`
+	// Payment is here and not in the answer to the link, because a link may be given away.
+	Payment FirstPayment `json:"payment,omitzero"`
+}
+
+// FirstPayment is what a checkout has charged.
+type FirstPayment struct {
+	Amount Money     `json:"amount"` // after a promotion code
+	Every  string    `json:"every,omitempty"`
+	Price  Money     `json:"price,omitzero"` // of a membership's renewals, before any discount
+	PaidAt time.Time `json:"paid_at"`
+}
+
+// firstPayment is zero while the order is unpaid, and if an earlier release was the last to read it.
+func (o order) firstPayment() FirstPayment {
+	if o.FirstAmount == (Money{}) {
+		return FirstPayment{}
+	}
+
+	out := FirstPayment{Amount: o.FirstAmount, Every: o.Every, PaidAt: o.PaidAt}
+	if o.Every != "" {
+		out.Price = o.Price
+	}
+	return out
 }
 
 // Receipt tells the holder of a secret what has become of their checkout. If that is not known to be paid, it asks Stripe,
@@ -33,7 +56,7 @@ func (s *Service) Receipt(ctx context.Context, secret string) (Receipt, error) {
 		return Receipt{State: Unpaid}, nil
 	}
 
-	out := Receipt{State: o.State, Duplicate: s.isPaidTwice(o)}
+	out := Receipt{State: o.State, Duplicate: s.isPaidTwice(o), Payment: o.firstPayment()}
 	if o.PassOrder != o.ID && o.Replaces == "" { // in release 0.5, anybody could pay for a former member's pass
 		return out, nil
 	}

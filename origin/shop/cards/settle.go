@@ -121,6 +121,7 @@ func (s *Service) leaveBehind(o order) error {
 func (st *settlement) run(ctx context.Context, payment string) error {
 	o := &st.order
 	o.PaidAt = st.session.Created.UTC()
+	o.FirstAmount = moneyOf(st.session.Total, st.session.Currency)
 	o.Account = model.Wallet{}
 	o.Replaces = cmp.Or(o.Replaces, st.signed.Replaces) // release 0.5 drops it from the order
 	o.ComparesAddress = o.ComparesAddress || st.signed.Collection != (adoption.Identity{})

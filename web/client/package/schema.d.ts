@@ -8346,6 +8346,9 @@ export interface components {
                 url: string;
                 /** @description the title of its series */
                 course?: string;
+                duration_seconds?: number;
+                /** @description the address of its public picture */
+                poster?: string;
             }[];
             passkey_domain?: string;
             /** @description the domain of the passkey that has the pass, if the site has moved to another */
@@ -15452,6 +15455,8 @@ export interface operations {
                     device_bound?: boolean;
                     /** @description `email` for the account of the device's cookie, instead of a wallet or a passkey */
                     deliver?: string;
+                    /** @description the series whose page has led the buyer here */
+                    series?: string;
                 };
             };
         };
@@ -15512,6 +15517,20 @@ export interface operations {
                         }[];
                         /** @description it can go to an email account */
                         email_login?: boolean;
+                        /** @description the request's series or video if the pass counts for it, or else the pass's only one if anybody can find that */
+                        course?: {
+                            title: string;
+                            /** @description its page; that of the video if its series is named but not linked from there */
+                            url: string;
+                            /** @description its published and announced videos */
+                            count: number;
+                            duration_seconds: number;
+                            /** @description the address of a picture */
+                            cover?: string;
+                            is_series: boolean;
+                        };
+                        /** @description the home page, if the site has one */
+                        site_url?: string;
                     };
                 };
             };
@@ -15547,6 +15566,8 @@ export interface operations {
                     replaces?: string;
                     /** @description `email` for the account of the device's cookie, instead of a wallet or a passkey; `link` for an unused claim link */
                     deliver?: string;
+                    /** @description the series that the buyer came from */
+                    series?: string;
                 };
             };
         };
@@ -15596,6 +15617,20 @@ export interface operations {
                         link_secret?: string;
                         /** @description another order for the same wallet pays for the same time */
                         duplicate?: boolean;
+                        /** @description the first payment, once it is made */
+                        payment?: {
+                            /** @description after a promotion code, such as 79 EUR or 9.50 EUR */
+                            amount: string;
+                            /** @enum {string} */
+                            every?: "month" | "year";
+                            /** @description of a membership's renewals, before any discount */
+                            price?: string;
+                            /**
+                             * Format: date-time
+                             * @description when the checkout began
+                             */
+                            paid_at: string;
+                        };
                     };
                 };
             };
