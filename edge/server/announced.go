@@ -71,7 +71,7 @@ func (s *Server) sendAnnouncement(w http.ResponseWriter, r *http.Request, v *mod
 		rule = v.Gate
 	}
 	if v.Poster != nil {
-		out.Poster = posterPath(v.ID)
+		out.Poster, out.Blurred = posterPath(v.ID), v.Blurred
 	}
 	return s.shared.sendWithTime(w, r, out, rule)
 }

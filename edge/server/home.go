@@ -21,6 +21,7 @@ type listedFacts struct {
 	Title     string             `json:"title"`
 	Duration  float64            `json:"duration_seconds"`
 	Poster    string             `json:"poster,omitempty"`
+	Blurred   bool               `json:"blurred,omitempty"` // the poster is
 	CreatedAt time.Time          `json:"created_at"`
 	Gate      gateInList         `json:"gate"`
 	Series    *model.SeriesPlace `json:"series,omitempty"`
@@ -76,9 +77,10 @@ func (s *Server) listedVideos(w http.ResponseWriter, r *http.Request) error {
 		if err != nil {
 			continue // of a later release
 		}
-		one := listedFacts{v.ID, v.Title, v.Duration.Seconds(), "", v.CreatedAt.UTC(), s.listedGate(g), v.Series}
+		one := listedFacts{ID: v.ID, Title: v.Title, Duration: v.Duration.Seconds(), CreatedAt: v.CreatedAt.UTC(),
+			Gate: s.listedGate(g), Series: v.Series}
 		if v.Poster != nil {
-			one.Poster = posterPath(v.ID)
+			one.Poster, one.Blurred = posterPath(v.ID), v.Blurred
 		}
 		out.Videos = append(out.Videos, one)
 	}

@@ -44,6 +44,7 @@ func (s *Server) api() []route {
 		{"GET /v1/videos/{video}/calendar.ics", s.limited(overload.VideoRequest, s.calendar)},
 		{"GET /v1/offers", s.limited(overload.VideoRequest, s.offers)},
 		{"GET /v1/series/{series}", s.limited(overload.VideoRequest, s.series)},
+		{"GET /v1/series/{series}/cover.jpg", s.limited(overload.VideoRequest, s.cover)},
 		{"POST /v1/auth/nonce", s.limited(overload.LoginRequest, s.signin.Nonce)},
 		{"POST /v1/auth/verify", s.limited(overload.LoginRequest, s.signin.Verify)},
 		{"POST /v1/auth/codes", s.limited(overload.LoginRequest, s.signin.MakeCode)},

@@ -27,14 +27,19 @@ type episodeFacts struct {
 	Title    string        `json:"title"`
 	Duration float64       `json:"duration_seconds"`
 	Poster   string        `json:"poster,omitempty"`
+	Blurred  bool          `json:"blurred,omitempty"` // the poster is
+	Summary  string        `json:"summary,omitempty"`
+	Captions bool          `json:"captions,omitempty"`
+	Free     bool          `json:"free,omitempty"`
 	Gate     *gateInList   `json:"gate,omitempty"`
 	upcomingFacts
 }
 
 func episodeOf(e model.Episode) episodeFacts {
-	out := episodeFacts{ID: e.ID, Title: e.Title, Duration: e.Duration.Seconds(), upcomingFacts: upcomingOf(e.Upcoming)}
+	out := episodeFacts{ID: e.ID, Title: e.Title, Duration: e.Duration.Seconds(), Summary: e.Summary,
+		Captions: e.HasCaptions, upcomingFacts: upcomingOf(e.Upcoming)}
 	if e.HasPoster {
-		out.Poster = posterPath(e.ID)
+		out.Poster, out.Blurred = posterPath(e.ID), e.Blurred
 	}
 	return out
 }
@@ -82,17 +87,36 @@ func (s *Server) series(w http.ResponseWriter, r *http.Request) error {
 	for i, e := range page {
 		videos[i] = episodeOf(e)
 		videos[i].Gate = gates[e.Gate]
+		videos[i].Free = videos[i].Gate != nil && videos[i].Gate.Public
 	}
-	return s.shared.send(w, r, struct {
+
+	out := struct {
 		ID          model.SeriesID `json:"id"`
 		Title       string         `json:"title"`
 		Description string         `json:"description,omitempty"`
 		Trailer     model.VideoID  `json:"trailer,omitempty"`
-		Videos      []episodeFacts `json:"videos"`
-		Count       int            `json:"count"`
-		Next        string         `json:"next_page_token,omitempty"`
-		More        bool           `json:"more,omitempty"`
-	}{one.ID, one.Title, one.Description, one.Trailer, videos, len(one.Episodes), next, one.More}, nil)
+		coverFacts
+		Videos []episodeFacts `json:"videos"`
+		Count  int            `json:"count"`
+		Next   string         `json:"next_page_token,omitempty"`
+		More   bool           `json:"more,omitempty"`
+	}{one.ID, one.Title, one.Description, one.Trailer, coverFacts{}, videos, len(one.Episodes), next, one.More}
+	if cover := coverOf(one); cover.Video != "" {
+		out.coverFacts = coverFacts{coverPath(one.ID), cover.Blurred}
+	}
+	return s.shared.send(w, r, out, nil)
+}
+
+// coverFacts are empty if a course has no picture.
+type coverFacts struct {
+	Cover        string `json:"cover,omitempty"`
+	CoverBlurred bool   `json:"cover_blurred,omitempty"`
+}
+
+// episodePlace is where an episode stands in its series.
+type episodePlace struct {
+	ID       model.VideoID `json:"id"`
+	Position int           `json:"position"` // from 1
 }
 
 // maxNearby is how many episodes the watch page lists.
@@ -128,14 +152,32 @@ func (s *Server) seriesOfVideo(w http.ResponseWriter, r *http.Request) error {
 		// Nearby begins with the episode at the position From.
 		Nearby []episodeFacts `json:"nearby"`
 		From   int            `json:"nearby_from"`
+		// FirstFree is the first episode that anybody can watch now.
+		FirstFree episodePlace `json:"first_free,omitzero"`
 	}{ID: seen.ID, Title: seen.Title, Count: len(seen.Episodes), Position: 1 + slices.IndexFunc(seen.Episodes, func(e model.Episode) bool { return e.ID == v.ID })}
+
+	isFree := map[int]bool{} // by gate
+	for i, raw := range seen.Gates {
+		g, err := s.Gate(raw)
+		isFree[i] = err == nil && g.Public
+	}
+	describe := func(e model.Episode) episodeFacts {
+		facts := episodeOf(e)
+		facts.Free = isFree[e.Gate]
+		return facts
+	}
+	playsForAll := func(e model.Episode) bool { return isFree[e.Gate] && e.Upcoming == nil }
+	if i := slices.IndexFunc(seen.Episodes, playsForAll); i >= 0 {
+		out.FirstFree = episodePlace{seen.Episodes[i].ID, i + 1}
+	}
+
 	if out.Position < out.Count {
-		out.Next = new(episodeOf(seen.Episodes[out.Position]))
+		out.Next = new(describe(seen.Episodes[out.Position]))
 	}
 	first := max(0, min(out.Position-1-maxNearby/2, out.Count-maxNearby))
 	out.From = first + 1
 	for _, e := range seen.Episodes[first:min(first+maxNearby, out.Count)] {
-		out.Nearby = append(out.Nearby, episodeOf(e))
+		out.Nearby = append(out.Nearby, describe(e))
 	}
 	return s.shared.send(w, r, out, nil)
 }
@@ -178,5 +220,3 @@ func (s *Server) gateOf(raw json.RawMessage) *gateInList {
 	}
 	return new(s.listedGate(g))
 }
-
-func posterPath(id model.VideoID) string { return "/v1/videos/" + string(id) + "/poster.jpg" }

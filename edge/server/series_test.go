@@ -30,6 +30,15 @@ func (d directory) Series(_ context.Context, id model.SeriesID) (*model.PublicSe
 		}
 		return s, nil
 	}
+	if id == "course" {
+		return &model.PublicSeries{ID: id, Title: "Course", Visibility: model.SeriesPublic,
+			Cover: model.Cover{Video: "link1"}, Gates: []json.RawMessage{[]byte(model.PublicGate)},
+			Episodes: []model.Episode{
+				{ID: "course1", Upcoming: premiere()},
+				{ID: "course2", Gate: -1, HasPoster: true, Blurred: true, Summary: "Ribs", HasCaptions: true},
+				{ID: "course3"},
+			}}, nil
+	}
 	if id != "link" && !model.SeriesVisibility(id).Named() {
 		return nil, fault.New("test", fault.NotFound, "no series")
 	}
@@ -74,6 +83,18 @@ func TestSeriesAndAnnouncedVideos(t *testing.T) {
 		body := want(t, "/v1/series/link", 200, []string{`"link1"`, `"upcoming":true,"publish_at":"2099-12-28T18:00:00Z"`, `"link2"`, `"link3"`})
 		if strings.Contains(strings.ToLower(body), viewer.String()[2:]) {
 			t.Errorf("a listed wallet is public: %s", body)
+		}
+	})
+
+	t.Run("a course has a cover, summaries and free episodes", func(t *testing.T) {
+		want(t, "/v1/series/course", 200, []string{`"cover":"/v1/series/course/cover.jpg"`, `"free":true`,
+			`"blurred":true,"summary":"Ribs","captions":true}`})
+		want(t, "/v1/videos/course2/series", 200, []string{`"first_free":{"id":"course3","position":3}`})
+		want(t, "/v1/series/long/cover.jpg", 404, nil)
+
+		got := h.do(c, "GET", "/v1/series/course/cover.jpg", "")
+		if got.body != "a poster" || got.header.Get("Cross-Origin-Resource-Policy") != "cross-origin" {
+			t.Errorf("cover: %q with %v", got.body, got.header)
 		}
 	})
 

@@ -91,9 +91,11 @@ func videoOf(u *url.URL) model.VideoID {
 }
 
 // isPublicFile reports whether pages of all sites may load a path: the player's scripts, which
-// browsers request with CORS, posters and oEmbed.
+// browsers request with CORS, posters, covers and oEmbed.
 func isPublicFile(path string) bool {
-	return path == "/embed.js" || path == "/oembed" || strings.HasPrefix(path, "/assets/") || strings.HasPrefix(path, "/v1/videos/") && strings.HasSuffix(path, "/poster.jpg")
+	isPoster := strings.HasPrefix(path, "/v1/videos/") && strings.HasSuffix(path, "/poster.jpg")
+	isCover := strings.HasPrefix(path, "/v1/series/") && strings.HasSuffix(path, "/cover.jpg")
+	return path == "/embed.js" || path == "/oembed" || strings.HasPrefix(path, "/assets/") || isPoster || isCover
 }
 
 // watchingAt sets the site where the viewer of a request watches: that of the page which makes the

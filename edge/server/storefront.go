@@ -40,6 +40,15 @@ type promotionFacts struct {
 	Trailer model.VideoID  `json:"trailer,omitempty"`
 	Gate    *gateInList    `json:"gate,omitempty"`
 	offerFacts
+
+	Description string `json:"description,omitempty"`
+	coverFacts
+	// Total counts the videos of the course, including the free ones. Duration is their length.
+	Total         int     `json:"total,omitempty"`
+	Duration      float64 `json:"duration_seconds,omitempty"`
+	upcomingFacts         // of Video
+	Live          bool    `json:"live,omitempty"` // Video is an announced show
+
 	// Held is true if the viewer may watch it already.
 	Held bool `json:"held,omitempty"`
 }
@@ -95,7 +104,13 @@ func (s *Server) describePromotions(all []model.Promotion) (out []promotionFacts
 		}
 		offer := s.describeOffer(gate, &model.PublicVideo{ID: p.Video, Offer: &p.Offer})
 		out[i] = promotionFacts{Video: p.Video, Title: p.Title, Series: p.Series, Count: p.Count, Trailer: p.Trailer,
-			Gate: s.gateOf(p.Gate), offerFacts: *offer}
+			Gate: s.gateOf(p.Gate), offerFacts: *offer, Description: p.Description, Total: p.Total,
+			Duration: p.Duration.Seconds(), upcomingFacts: upcomingOf(p.Upcoming)}
+		out[i].Live = p.Upcoming != nil && p.Upcoming.Live
+		if p.Cover.Video != "" {
+			out[i].coverFacts = coverFacts{posterPath(p.Cover.Video), p.Cover.Blurred}
+		}
+
 		pending = pending || offer.isBeingRead() || (out[i].Gate != nil && out[i].Gate.Pending)
 	}
 	return out, pending

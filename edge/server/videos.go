@@ -4,8 +4,6 @@ import (
 	"context"
 	"net/http"
 
-	"github.com/streamgate/streamgate/edge/reply"
-	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )
 
@@ -22,6 +20,7 @@ type videoFacts struct {
 	Rehearsal        bool             `json:"rehearsal,omitempty"`     // the preview of a show before its start
 	Traced           bool             `json:"traced,omitempty"`        // each wallet gets a marked copy
 	Poster           string           `json:"poster,omitempty"`
+	Blurred          bool             `json:"blurred,omitempty"` // the poster is
 	Renditions       []renditionFacts `json:"renditions"`
 	Captions         []captionFacts   `json:"captions,omitempty"`
 	Sprites          *spriteFacts     `json:"sprites,omitempty"` // preview pictures
@@ -90,7 +89,7 @@ func (s *Server) video(w http.ResponseWriter, r *http.Request) error {
 		out.Duration, out.Ready = v.Manifest.Whole.Seconds(), v.Manifest.Duration.Seconds()
 	}
 	if s.publicPoster(v) != nil {
-		out.Poster = "/v1/videos/" + string(v.ID) + "/poster.jpg"
+		out.Poster, out.Blurred = posterPath(v.ID), v.Blurred
 	}
 	for _, rc := range v.Manifest.Renditions {
 		out.Renditions = append(out.Renditions, renditionFacts{Name: rc.Name, Kind: rc.Kind, Width: rc.Width, Height: rc.Height,
@@ -103,44 +102,4 @@ func (s *Server) video(w http.ResponseWriter, r *http.Request) error {
 		out.Sprites = &spriteFacts{Width: p.Width, Height: p.Height, Playlist: v.Manifest.Named("sprites") + "/index.m3u8"}
 	}
 	return s.shared.send(w, r, out, v.Gate)
-}
-
-// poster sends the poster that anybody may see.
-func (s *Server) poster(w http.ResponseWriter, r *http.Request) error {
-	id := model.VideoID(r.PathValue("video"))
-	var poster *model.Blob
-	if s.Home != nil {
-		poster = s.Home.Poster(id)
-	}
-	if poster == nil {
-		v, err := s.publicVideo(r.Context(), id)
-		if err != nil {
-			return err
-		}
-		poster = s.publicPoster(v)
-	}
-	if poster == nil {
-		return fault.New("edge/server.poster", fault.NotFound, "this video has no poster")
-	}
-	obj, _, err := s.Blobs.Open(r.Context(), *poster)
-	if err != nil {
-		return err
-	}
-	b, err := obj.Bytes(r.Context())
-	if err != nil {
-		return err
-	}
-	reply.Representation{ETag: `"` + poster.CID + `"`, ContentType: "image/jpeg", CacheControl: "public, max-age=300", Body: b}.Send(w, r)
-	return nil
-}
-
-// publicPoster returns the poster that anybody may see, or nil if there is none. Origins of the
-// first release name only a frame of the video, which is not public if the video is gated.
-func (s *Server) publicPoster(v *model.PublicVideo) *model.Blob {
-	if v.Poster == nil {
-		if g, err := s.Gate(v.Gate); err == nil && g.Public {
-			return v.Manifest.Poster
-		}
-	}
-	return v.Poster
 }

@@ -13,6 +13,7 @@ type ListedVideo struct {
 	Gate     json.RawMessage `json:"gate"`
 	// Poster is the public picture, nil if there is none.
 	Poster    *Blob     `json:"poster,omitempty"`
+	Blurred   bool      `json:"blurred,omitempty"` // Poster is
 	CreatedAt time.Time `json:"created_at"`
 	// Series is nil if the video names none.
 	Series *SeriesPlace `json:"series,omitempty"`

@@ -60,6 +60,8 @@ type PublicSeries struct {
 	Description string           `json:"description,omitempty"`
 	Visibility  SeriesVisibility `json:"visibility,omitempty"`
 	Trailer     VideoID          `json:"trailer,omitempty"`
+	// Cover is zero if no video has a poster. Release 0.5 sends none.
+	Cover Cover `json:"cover,omitzero"`
 	// Episodes are the published and the announced videos, in order.
 	Episodes []Episode `json:"episodes"`
 	// Gates are the gates of the episodes, each once.
@@ -70,15 +72,25 @@ type PublicSeries struct {
 	More bool `json:"more,omitempty"`
 }
 
+// Cover names the video whose poster stands for a course.
+type Cover struct {
+	Video   VideoID `json:"video"`
+	Blurred bool    `json:"blurred,omitempty"`
+}
+
 // Episode is a video on the page of its series.
 type Episode struct {
-	ID        VideoID       `json:"id"`
-	Title     string        `json:"title"`
-	Duration  time.Duration `json:"duration,omitempty"`
-	Gate      int           `json:"gate"` // index in PublicSeries.Gates, -1 for none
-	HasPoster bool          `json:"has_poster,omitempty"`
-	Listed    bool          `json:"listed,omitempty"`
-	Upcoming  *Upcoming     `json:"upcoming,omitempty"`
+	ID          VideoID       `json:"id"`
+	Title       string        `json:"title"`
+	Duration    time.Duration `json:"duration,omitempty"`
+	Gate        int           `json:"gate"` // index in PublicSeries.Gates, -1 for none
+	HasPoster   bool          `json:"has_poster,omitempty"`
+	Listed      bool          `json:"listed,omitempty"`
+	Upcoming    *Upcoming     `json:"upcoming,omitempty"`
+	Blurred     bool          `json:"blurred,omitempty"` // its poster is
+	HasCaptions bool          `json:"has_captions,omitempty"`
+	// Summary is the beginning of its description. Long lists have none.
+	Summary string `json:"summary,omitempty"`
 }
 
 // SeriesPlace is where a listed video stands in its series.

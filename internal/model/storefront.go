@@ -28,6 +28,16 @@ type Promotion struct {
 	Trailer VideoID         `json:"trailer,omitempty"`
 	Gate    json.RawMessage `json:"gate,omitempty"`
 	Offer   Offer           `json:"offer"`
+
+	// Release 0.5 sends none of the following.
+
+	Description string `json:"description,omitempty"` // shortened; only with a Title
+	Cover       Cover  `json:"cover,omitzero"`
+	// Total counts the videos of the course, including the free ones. Duration is their length.
+	Total    int           `json:"total,omitempty"`
+	Duration time.Duration `json:"duration,omitempty"`
+	// Upcoming is set if Video is announced.
+	Upcoming *Upcoming `json:"upcoming,omitempty"`
 }
 
 // Promotions are what an origin promotes on a page.

@@ -113,6 +113,8 @@ type PublicVideo struct {
 	// Poster is the public picture, nil if there is none. Older origins send only
 	// Manifest.Poster, which newer ones set to the same picture for older edges.
 	Poster *Blob `json:"poster,omitempty"`
+	// Blurred is true if Poster is the blurred frame. Release 0.5 does not say so.
+	Blurred bool `json:"blurred,omitempty"`
 	// Sites are all sites whose pages may show the video.
 	Sites []Site `json:"sites,omitempty"`
 	PublicDetails

@@ -39,7 +39,7 @@ func (p pages) Announcement(ctx context.Context, id model.VideoID) (model.Public
 	if err != nil && fault.KindOf(err) != fault.NotFound {
 		return v, err
 	}
-	v.Poster = ready.Poster
+	v.Poster, v.Blurred = ready.Poster, ready.Blurred
 	return v, nil
 }
 

@@ -82,6 +82,7 @@ func (c *Catalog) PassVideos(ctx context.Context, videos []Placed) (model.PassVi
 			if len(v.Gate) == 0 || (!v.Playable && !announced(v)) {
 				continue
 			}
+			episode := c.episode(ctx, v, -1, len(wanted))
 			if v.IsFree() { // a library has it for those whom its series admits
 				v.Gate = places[v.ID].Gate
 			}
@@ -89,7 +90,8 @@ func (c *Catalog) PassVideos(ctx context.Context, videos []Placed) (model.PassVi
 				gates[string(v.Gate)] = len(out.Gates)
 				out.Gates = append(out.Gates, v.Gate)
 			}
-			out.Videos = append(out.Videos, model.PassVideo{Episode: c.episode(ctx, v, gates[string(v.Gate)]), Course: places[v.ID].Course})
+			episode.Gate = gates[string(v.Gate)]
+			out.Videos = append(out.Videos, model.PassVideo{Episode: episode, Course: places[v.ID].Course})
 		}
 	}
 	return out, nil

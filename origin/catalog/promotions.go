@@ -4,10 +4,12 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"encoding/json"
 	"fmt"
 	"slices"
 
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/media/title"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/plans"
 )
@@ -17,6 +19,7 @@ type product struct {
 	series model.Series // zero for none
 	// hasListed and hasUnlisted are about all episodes of the series.
 	hasListed, hasUnlisted bool
+	members                []member
 	videos                 []Gated // in order, with the offers that they inherit; never empty
 }
 
@@ -49,7 +52,66 @@ func (c *Catalog) Promotions(ctx context.Context, on model.PromotedOn) (out mode
 	default:
 		out.Promotions = s.onHomePage()
 	}
+
+	for i := range out.Promotions {
+		one := &out.Promotions[i]
+		if one.Video == "" { // only a link
+			continue
+		}
+		if err := c.describe(ctx, one, s.byVideo[one.Video]); err != nil {
+			return out, fault.Wrap("origin/catalog.Promotions", err)
+		}
+	}
 	return out, nil
+}
+
+// descriptionLength is in characters: a short paragraph on the home page.
+const descriptionLength = 300
+
+// describe adds what the index lacks to the promotion of a product.
+func (c *Catalog) describe(ctx context.Context, out *model.Promotion, p *product) error {
+	isLinked := out.Series != ""
+	namesSeries := isLinked || p.series.Visibility.Named()
+
+	var videos []model.Video
+	var err error
+	if namesSeries {
+		out.Description = title.Excerpt(p.series.Description, descriptionLength)
+		videos, err = c.shownOf(p.series.ID, p.members)
+	} else {
+		videos, err = c.shownAmong(p.withGate(out.Gate))
+	}
+	if err != nil {
+		return err
+	}
+	videos = videos[:min(len(videos), model.MaxEpisodes)]
+
+	out.Total = max(len(videos), out.Count)
+	for _, v := range videos {
+		out.Duration += c.duration(ctx, v)
+		if v.ID != out.Video {
+			continue
+		}
+		out.Upcoming = upcoming(v)
+		if !namesSeries && out.Title != "" {
+			out.Description = title.Excerpt(v.Description, descriptionLength)
+		}
+	}
+
+	// The address of the cover has its video's id.
+	isHidden := func(v model.Video) bool { return !isLinked && !v.Listed && v.ID != out.Video }
+	out.Cover, err = c.cover(ctx, out.Trailer, slices.DeleteFunc(videos, isHidden))
+	return err
+}
+
+// withGate returns those of the product's videos that have a gate.
+func (p *product) withGate(gate json.RawMessage) (ids []model.VideoID) {
+	for _, v := range p.videos {
+		if bytes.Equal(v.Gate, gate) {
+			ids = append(ids, v.ID)
+		}
+	}
+	return ids
 }
 
 func (c *Catalog) shelf(ctx context.Context) (*shelf, error) {
@@ -99,7 +161,7 @@ func (c *Catalog) shelf(ctx context.Context) (*shelf, error) {
 }
 
 func (s *shelf) addSeries(one model.Series, members []member, offered map[model.VideoID]Gated) {
-	p := &product{series: one}
+	p := &product{series: one, members: members}
 	for _, m := range members {
 		p.hasListed = p.hasListed || (m.shown && m.listed)
 		p.hasUnlisted = p.hasUnlisted || (m.shown && !m.listed)
@@ -194,11 +256,7 @@ func isOutsideLink(p model.OfferPlan) bool { return p.Kind == model.LinkPlan }
 // promotion sells a product at one of its videos. With linked, it leads to the series' page too.
 func (p *product) promotion(at Gated, linked bool) model.Promotion {
 	out := model.Promotion{Video: at.ID, Gate: at.Gate, Offer: *at.Offer, Trailer: cmp.Or(p.series.Trailer, at.Trailer)}
-	for _, v := range p.videos {
-		if bytes.Equal(v.Gate, at.Gate) {
-			out.Count++
-		}
-	}
+	out.Count = len(p.withGate(at.Gate))
 	if linked {
 		out.Series = p.series.ID
 	}

@@ -19,35 +19,67 @@ func (c *Catalog) PublicSeries(ctx context.Context, id model.SeriesID) (model.Pu
 	if err != nil {
 		return model.PublicSeries{}, fault.Wrap(op, err)
 	}
-	var wanted []match
-	for _, m := range all[id] {
-		if m.shown {
-			wanted = append(wanted, match{id: m.id})
-		}
+	videos, err := c.shownOf(id, all[id])
+	if err != nil {
+		return model.PublicSeries{}, fault.Wrap(op, err)
 	}
+
 	out := model.PublicSeries{ID: id, Title: s.Title, Description: s.Description, Visibility: s.Visibility, Trailer: s.Trailer}
+	if len(videos) > model.MaxEpisodes {
+		out.More = true
+		videos = videos[:model.MaxEpisodes]
+	}
+
 	gates := map[string]int{"": -1}
 	var sites siteUnion
-	for some := range slices.Chunk(wanted, MaxPage) {
-		videos, err := c.briefs(some)
-		if err != nil {
+	for _, v := range videos {
+		if err := sites.add(ctx, c, v); err != nil {
 			return out, fault.Wrap(op, err)
 		}
+		if _, known := gates[string(v.Gate)]; !known {
+			gates[string(v.Gate)], out.Gates = len(out.Gates), append(out.Gates, v.Gate)
+		}
+		out.Episodes = append(out.Episodes, c.episode(ctx, v, gates[string(v.Gate)], len(videos)))
+	}
+	out.Sites = sites.all
+
+	out.Cover, err = c.cover(ctx, s.Trailer, videos)
+	return out, fault.Wrap(op, err)
+}
+
+// shownOf reads the published and announced members of a series, in order. It stops after model.MaxEpisodes+1.
+func (c *Catalog) shownOf(series model.SeriesID, members []member) ([]model.Video, error) {
+	var ids []model.VideoID
+	for _, m := range members {
+		if m.shown {
+			ids = append(ids, m.id)
+		}
+	}
+
+	videos, err := c.shownAmong(ids)
+	return slices.DeleteFunc(videos, func(v model.Video) bool { return v.Series != series }), err
+}
+
+// shownAmong reads those of the videos that are published or announced, without manifests. It stops after
+// model.MaxEpisodes+1.
+func (c *Catalog) shownAmong(ids []model.VideoID) (out []model.Video, _ error) {
+	for some := range slices.Chunk(ids, MaxPage) {
+		wanted := make([]match, len(some))
+		for i, id := range some {
+			wanted[i].id = id
+		}
+		videos, err := c.briefs(wanted)
+		if err != nil {
+			return nil, err
+		}
+
 		for _, v := range videos {
-			if !v.Playable && !announced(v) || v.Series != id {
-				continue
+			if v.Playable || announced(v) {
+				out = append(out, v)
 			}
-			if out.More = len(out.Episodes) == model.MaxEpisodes; out.More {
+			if len(out) > model.MaxEpisodes {
 				return out, nil
 			}
-			if err := sites.add(ctx, c, v); err != nil {
-				return out, fault.Wrap(op, err)
-			}
-			out.Sites = sites.all
-			if _, known := gates[string(v.Gate)]; !known {
-				gates[string(v.Gate)], out.Gates = len(out.Gates), append(out.Gates, v.Gate)
-			}
-			out.Episodes = append(out.Episodes, c.episode(ctx, v, gates[string(v.Gate)]))
 		}
 	}
 	return out, nil
@@ -79,19 +111,4 @@ func (u *siteUnion) add(ctx context.Context, c *Catalog, v model.Video) error {
 		}
 	}
 	return nil
-}
-
-// episode describes a video, which has no manifest, for the page of its series.
-func (c *Catalog) episode(ctx context.Context, v model.Video, gate int) model.Episode {
-	e := model.Episode{ID: v.ID, Title: v.Title, Gate: gate, Listed: v.Listed,
-		HasPoster: v.Poster != nil || v.Playable || v.State == model.Packaged && len(v.Gate) > 0}
-	if !v.Playable {
-		e.Upcoming = &model.Upcoming{At: v.PublishAt}
-	}
-	if v.Source != nil {
-		e.Duration = v.Source.Duration
-	} else if p, err := c.Pictures(ctx, v.ID); err == nil { // the page works without a length
-		e.Duration = p.Duration
-	}
-	return e
 }

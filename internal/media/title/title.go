@@ -203,6 +203,23 @@ func Short(s string, limit int) string {
 	return trim(s[:kept]) + "…"
 }
 
+// Excerpt returns the beginning of a description as one line of at most limit characters. It cuts between two words,
+// unless that would drop half of the text, as in scripts without spaces.
+func Excerpt(text string, limit int) string {
+	line := strings.Join(strings.Fields(text), " ")
+	short := Short(line, limit)
+	if short == line {
+		return line
+	}
+
+	kept := strings.TrimSuffix(short, "…")
+	endsWithWord := strings.HasPrefix(line, kept+" ")
+	if space := strings.LastIndexByte(kept, ' '); !endsWithWord && space > len(kept)/2 {
+		kept = kept[:space]
+	}
+	return strings.TrimRight(kept, ",;:.") + "…"
+}
+
 // cut shortens s to the limits of a title.
 func cut(s string) string {
 	size, n := 0, 0

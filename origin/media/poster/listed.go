@@ -36,6 +36,7 @@ func (p *Posters) Listed(ctx context.Context) ([]model.ListedVideo, error) {
 				return nil, fault.Wrap(op, err)
 			}
 			e = listedEntry{v.Version, model.ListedVideo{ID: v.ID, Title: v.Title, Duration: known.Duration, Gate: v.Gate, Poster: p.forEverybody(ctx, v.ID, known), CreatedAt: v.CreatedAt}}
+			e.video.Blurred = e.video.Poster != nil && known.Chosen == nil && p.blurs(known.Gate)
 			p.listed[v.ID] = e // stays if a later video fails
 		}
 		if e.video.Poster != nil { // otherwise, it may have failed: try again with the next call

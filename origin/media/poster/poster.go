@@ -130,6 +130,7 @@ func (p *Posters) withPictures(ctx context.Context, v model.PublicVideo) model.P
 	v.Still = v.Manifest.Poster
 	if v.Poster == nil && v.Still != nil {
 		v.Poster = p.usual(ctx, v.ID, v.Gate, *v.Still)
+		v.Blurred = v.Poster != nil && p.blurs(v.Gate)
 	}
 	if v.Still != nil && len(v.Still.Leaves) > 0 {
 		v.Still = nil // an edge's gateway can only withhold pictures of a single block
@@ -140,9 +141,12 @@ func (p *Posters) withPictures(ctx context.Context, v model.PublicVideo) model.P
 	return v
 }
 
+// blurs reports whether the automatic poster of a video with this gate is blurred.
+func (p *Posters) blurs(rule []byte) bool { return !gate.IsPublic(rule) }
+
 // usual returns the automatic poster of a video, nil if it cannot be made. The frame of a gated video is never used instead.
 func (p *Posters) usual(ctx context.Context, id model.VideoID, rule []byte, frame model.Blob) *model.Blob {
-	if gate.IsPublic(rule) {
+	if !p.blurs(rule) {
 		return &frame
 	}
 	key := string(id) + "/" + frame.CID
