@@ -128,7 +128,7 @@ func (c *Catalog) Episodes(ctx context.Context, ids []model.VideoID) (map[model.
 
 	out := map[model.VideoID]model.Episode{}
 	for _, v := range videos {
-		out[v.ID] = c.episode(ctx, v, -1)
+		out[v.ID] = c.episode(ctx, v, -1, len(videos))
 	}
 	return out, nil
 }
