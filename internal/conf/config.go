@@ -164,7 +164,9 @@ type Origin struct {
 	FetchNetworks []string `yaml:"fetch_networks,omitempty" env:"FETCH_NETWORKS"`
 	Claims        Claims   `yaml:"claims" envPrefix:"CLAIMS_"`
 	Mail          Mail     `yaml:"mail,omitempty" envPrefix:"MAIL_"`
-	Cards         Cards    `yaml:"cards,omitempty" envPrefix:"CARDS_"`
+	// MailLanguage is for customers whose own language is not known; empty for English.
+	MailLanguage string `yaml:"mail_language,omitempty" env:"MAIL_LANGUAGE"`
+	Cards        Cards  `yaml:"cards,omitempty" envPrefix:"CARDS_"`
 	// StudioSetup lets owners enter providers, a mail server and a bucket for backups (internal/conf/studio).
 	StudioSetup bool `yaml:"studio_setup,omitempty" env:"STUDIO_SETUP"`
 	// PasskeyDomain overrides the default of Config.PasskeyDomain.

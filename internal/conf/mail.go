@@ -7,6 +7,7 @@ import (
 	"net/url"
 	"strconv"
 
+	"github.com/streamgate/streamgate/internal/model/locale"
 	"github.com/streamgate/streamgate/internal/net/egress"
 )
 
@@ -65,6 +66,9 @@ func (m Mail) ParseServer() (MailServer, error) {
 }
 
 func (v *validator) mail(o Origin) {
+	v.require(o.MailLanguage == "" || locale.Language(o.MailLanguage).IsSupported(), "origin.mail_language",
+		"%q: want one of %v", o.MailLanguage, locale.All())
+
 	m := o.Mail
 	if m == (Mail{}) {
 		return

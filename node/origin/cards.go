@@ -16,6 +16,7 @@ import (
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/media/crypt"
 	"github.com/streamgate/streamgate/origin/shop/cards"
+	"github.com/streamgate/streamgate/origin/shop/mail"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
@@ -43,12 +44,16 @@ func (r *role) buildCards() (err error) {
 		APIURL: o.Cards.URL(), PollInterval: o.Cards.Poll(), PublicURL: strings.TrimSuffix(o.PublicURL, "/"),
 		IsTestChain: chains.IsTest, Tell: r.stream.events.Append, Log: r.Log.Named("cards"), TokensOf: cluster{r}.tokensOf,
 		WhyPaused: r.checked.WhyPaused}
-	cfg.SendLink = func(order passes.Order) error {
+	cfg.SendLink = func(order passes.Order, paid cards.FirstPayment, portalURL string) error {
 		if !r.sendsMail() {
 			return nil
 		}
-		_, err := r.outbox.SendLinks([]passes.Order{order}, false)
-		return err
+
+		payment := mail.Payment{At: paid.PaidAt, Amount: paid.Amount.String()}
+		if paid.Every != "" {
+			payment.Every, payment.Price, payment.PortalURL = paid.Every, paid.Price.String(), portalURL
+		}
+		return r.outbox.ConfirmPayment(order, payment)
 	}
 	if r.Restored.IsPassive() {
 		cfg.Transport = passive.ReadOnly{}

@@ -12,6 +12,7 @@ import (
 	"github.com/streamgate/streamgate/chain/login/siwe"
 	"github.com/streamgate/streamgate/internal/conf/brand"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/locale"
 	"github.com/streamgate/streamgate/internal/net/domain"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/catalog"
@@ -39,7 +40,7 @@ func (r *role) buildMail() (err error) {
 		}
 	}
 
-	cfg := mail.Config{DB: r.rows, Relay: server, DailyLimit: o.Mail.Limit(),
+	cfg := mail.Config{DB: r.rows, Relay: server, DailyLimit: o.Mail.Limit(), Language: locale.Language(o.MailLanguage),
 		Backs:      func(m account.Maker) bool { return r.accounts.Valid(m, account.ToUse(account.VideosWrite)) },
 		Membership: func(order passes.Order) *model.Membership { return r.cards.Membership(order) }, // they are built next
 		Brand:      func() brand.Brand { return look().Brand },

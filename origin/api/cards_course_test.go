@@ -36,7 +36,8 @@ func TestCheckoutShowsTheCourseButRevealsNothingUnlisted(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w := open(t, cluster{})
 			w.connect(liveKey)
-			_, err := w.catalog.PutSeries(t.Context(), model.Series{ID: "boats", Title: "Boats", Visibility: c.visibility})
+			boats := model.Series{ID: "boats", Title: "Boats", Visibility: c.visibility}
+			_, err := w.catalog.PutSeries(t.Context(), boats)
 			must(t, err)
 			for _, v := range []model.Video{
 				{ID: "first", Series: "boats", Gate: json.RawMessage(crewGate), Listed: c.listed},
@@ -44,7 +45,7 @@ func TestCheckoutShowsTheCourseButRevealsNothingUnlisted(t *testing.T) {
 				{ID: "other", Gate: json.RawMessage(courseGate), Listed: true},
 			} {
 				v.Title, v.Creator, v.State, v.Publish = string(v.ID), "admin", model.Published, true
-				v.Manifest = &model.Manifest{Duration: time.Minute}
+				v.Manifest = &model.Manifest{Duration: time.Minute, Poster: &model.Blob{CID: "frame"}}
 				_, err := w.catalog.Create(t.Context(), v)
 				must(t, err)
 			}
@@ -56,7 +57,8 @@ func TestCheckoutShowsTheCourseButRevealsNothingUnlisted(t *testing.T) {
 					Seconds           float64 `json:"duration_seconds"`
 				}
 			}
-			w.want(200, &page, "POST", "/v1/checkouts:readSale", `{"sale":"`+w.price(`{"price":"79 EUR"}`)+`"`+c.from+"}")
+			sale := w.price(`{"price":"79 EUR"}`)
+			w.want(200, &page, "POST", "/v1/checkouts:readSale", `{"sale":"`+sale+`"`+c.from+"}")
 
 			got := page.Course
 			text := fmt.Sprintf("%s %s %s %d %v", got.Title, got.URL, got.Cover, got.Count, got.Seconds)
@@ -75,7 +77,8 @@ func TestReceiptSaysWhatWasPaid(t *testing.T) {
 		w := open(t, cluster{})
 		w.connect(liveKey)
 		var checkout struct{ URL, Secret string }
-		w.want(200, &checkout, "POST", "/v1/checkouts", `{"sale":"`+w.price(terms)+`","series":"boats","wallet":"`+ada+`"}`)
+		sale := w.price(terms)
+		w.want(200, &checkout, "POST", "/v1/checkouts", `{"sale":"`+sale+`","series":"boats","wallet":"`+ada+`"}`)
 		must(t, w.stripe.Pay(checkout.URL, fakestripe.Buyer{Email: "ada@yard.example"}))
 
 		w.wantProblem(200, want, "POST", "/v1/checkouts:read", `{"secret":"`+checkout.Secret+`"}`)

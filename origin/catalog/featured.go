@@ -18,7 +18,7 @@ type Featured struct {
 	// Series has the page to go back to. If it is empty, Video has.
 	Series    model.SeriesID
 	Video     model.VideoID
-	HasPoster bool // about Video
+	HasPoster bool // Series has a cover, or else Video has a poster
 }
 
 // Featured returns what the buyer of a pass is about to buy: the series or the video that they come from, if the pass
@@ -83,6 +83,7 @@ func (c *Catalog) featuredSeries(ctx context.Context, id model.SeriesID) (Featur
 	}
 
 	out := Featured{Title: s.Title, IsSeries: true, Count: len(s.Episodes), Series: id}
+	out.HasPoster = s.Cover.Video != ""
 	for _, e := range s.Episodes {
 		out.Duration += e.Duration
 	}

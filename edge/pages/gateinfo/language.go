@@ -1,15 +1,15 @@
 package gateinfo
 
 import (
+	"cmp"
 	_ "embed"
 	"encoding/json"
 	"strings"
 	"sync"
 	"time"
-)
 
-// maxRanges bounds the languages of an Accept-Language header that are looked at.
-const maxRanges = 16
+	"github.com/streamgate/streamgate/internal/model/locale"
+)
 
 // phrasesJSON has the phrases of this package by language. A test compares them with the player's translations.
 //
@@ -31,14 +31,7 @@ const English Language = "en"
 
 // LanguageOf returns the first known language of an Accept-Language header. Browsers list them in order of preference.
 func LanguageOf(accept string) Language {
-	for _, wanted := range strings.SplitN(strings.ToLower(accept), ",", maxRanges) {
-		tag, _, _ := strings.Cut(wanted, ";")
-		code, _, _ := strings.Cut(strings.TrimSpace(tag), "-")
-		if l := Language(code); l == English || phrases()[l] != nil {
-			return l
-		}
-	}
-	return English
+	return cmp.Or(Language(locale.Of(accept)), English)
 }
 
 // say translates a phrase and fills in pairs of placeholder and value. Placeholders within values stay as they are.

@@ -32,7 +32,7 @@ type importedList struct {
 
 // importFlags say which rows of a list get a link.
 type importFlags struct {
-	column, deliver                string
+	column, deliver, language      string
 	products, include, exclude     []string
 	everyItem, renew, mail, dryRun bool
 	lasts                          time.Duration
@@ -52,6 +52,9 @@ func (f importFlags) query() url.Values {
 	}
 	if f.deliver != "" {
 		q.Set("deliver", f.deliver)
+	}
+	if f.language != "" {
+		q.Set("language", f.language)
 	}
 	if f.lasts != 0 {
 		q.Set("lasts_seconds", strconv.FormatFloat(math.Ceil(f.lasts.Seconds()), 'f', 0, 64))
@@ -113,6 +116,7 @@ Standard error says why a row is left out. The same list gives the same links ag
 	cmd.Flags().BoolVar(&f.renew, "renew", false, "also extend the passes that the buyers have already")
 	cmd.Flags().BoolVar(&f.mail, "mail", false, "send each unused link to its buyer, unless it was sent before")
 	deliverFlag(cmd, &f.deliver)
+	languageFlag(cmd, &f.language)
 	lastsFlag(cmd, &f.lasts)
 	cmd.Flags().BoolVar(&f.dryRun, "dry-run", false, "print who would get a link, and change nothing")
 	return cmd

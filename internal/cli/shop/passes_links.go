@@ -13,7 +13,7 @@ import (
 )
 
 func passesLinkCmd(api *kit.API) *cobra.Command {
-	var name, email, mail, until, deliver string
+	var name, email, mail, until, deliver, language string
 	var again bool
 	var lasts time.Duration
 	cmd := &cobra.Command{Use: "link CONTRACT ORDER_ID", Short: "Print the claim link of an order or a person",
@@ -29,6 +29,9 @@ func passesLinkCmd(api *kit.API) *cobra.Command {
 			}
 			if deliver != "" {
 				in["deliver"] = deliver
+			}
+			if language != "" {
+				in["language"] = language
 			}
 			if again {
 				in["again"] = true
@@ -61,12 +64,17 @@ func passesLinkCmd(api *kit.API) *cobra.Command {
 	cmd.Flags().StringVar(&until, "until", "", "`DATE` or time at which the pass ends, however late it is claimed")
 	cmd.Flags().BoolVar(&again, "again", false, "give a cancelled order a new pass and a new link")
 	deliverFlag(cmd, &deliver)
+	languageFlag(cmd, &language)
 	lastsFlag(cmd, &lasts)
 	return cmd
 }
 
 func deliverFlag(cmd *cobra.Command, value *string) {
 	cmd.Flags().StringVar(value, "deliver", "", "`email` mints the pass at once, into the account of the buyer's address (default: link)")
+}
+
+func languageFlag(cmd *cobra.Command, value *string) {
+	cmd.Flags().StringVar(value, "language", "", "`CODE` of the language of the buyer's emails, such as de")
 }
 
 func passesReplaceCmd(api *kit.API) *cobra.Command {

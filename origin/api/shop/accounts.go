@@ -65,7 +65,8 @@ func (s *Handlers) sendCode(w http.ResponseWriter, r *http.Request, in codeReque
 	}
 
 	isDelayed := s.Mail.AreCodesDelayed() // before this one counts
-	if err := s.Logins.AskForCode(in.Email, in.Next, fairshare.Client(r.RemoteAddr).String()); err != nil {
+	network := fairshare.Client(r.RemoteAddr).String()
+	if err := s.Logins.AskForCode(in.Email, in.Next, network, languageOf(r)); err != nil {
 		return err
 	}
 	return rest.Send(w, http.StatusAccepted, map[string]bool{"delayed": isDelayed})
@@ -96,6 +97,11 @@ func (s *Handlers) verifyCode(w http.ResponseWriter, r *http.Request, in proofRe
 	cookie, next, err := s.Logins.Verify(r.Context(), emaillogin.Proof(in), browser)
 	if err != nil {
 		return err
+	}
+
+	if who, err := s.Logins.SessionOf(cookie); err == nil {
+		// The code is used up, so a failure must not fail the sign-in.
+		_ = s.Passes.Buyers.NoteLanguage(who.Email, languageOf(r))
 	}
 
 	setCustomerCookie(w, cookie)

@@ -38,6 +38,7 @@ type checkoutRequest struct {
 func (s *Handlers) startCheckout(w http.ResponseWriter, r *http.Request, in checkoutRequest) (err error) {
 	n := cards.NewCheckout{Sale: in.Sale, Earlier: in.Earlier, Replaces: in.Replaces, Client: fairshare.Client(r.RemoteAddr).String()}
 	n.IsAnother = in.Another
+	n.Language = languageOf(r)
 	n.IsBacked = func(link passes.Order) bool { return s.backsLink(link.Maker) }
 	if len(in.Video) <= rest.MaxID { // it only decides which video is listed first
 		n.Video = model.VideoID(in.Video)

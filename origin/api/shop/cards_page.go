@@ -129,12 +129,13 @@ func (s *Handlers) courseOf(ctx context.Context, pass model.TokenRef, from model
 	if f.Series != "" {
 		out.URL = site + "/series/" + string(f.Series)
 		out.Cover = site + "/v1/series/" + string(f.Series) + "/cover.jpg"
-		return out, nil
+	} else {
+		out.URL = s.Cluster.WatchURL(f.Video)
+		out.Cover = posterURL(site, f.Video)
 	}
 
-	out.URL = s.Cluster.WatchURL(f.Video)
-	if f.HasPoster {
-		out.Cover = posterURL(site, f.Video)
+	if !f.HasPoster {
+		out.Cover = ""
 	}
 	return out, nil
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/internal/model/locale"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/passes"
@@ -99,11 +100,16 @@ func (s *Handlers) claim(w http.ResponseWriter, r *http.Request, in claimRequest
 	if err != nil {
 		return err
 	}
+
+	to.Language = languageOf(r)
 	if err := s.Passes.Claims.Claim(in.Secret, to, s.backsLink); err != nil {
 		return err
 	}
 	return s.sendClaim(w, r, in.linkRequest)
 }
+
+// languageOf returns the language of a customer's browser; empty for a program that names none.
+func languageOf(r *http.Request) locale.Language { return locale.Of(r.Header.Get("Accept-Language")) }
 
 // recipientBody names a wallet, a passkey, or the email account of the request's device.
 type recipientBody struct {

@@ -93,6 +93,7 @@ func (s *Handlers) claimFree(w http.ResponseWriter, r *http.Request, in freeRequ
 		return err
 	}
 
+	to.Language = languageOf(r)
 	secret, err := s.Passes.Claims.ClaimFree(r.Context(),
 		passes.FreeClaim{Sale: ref, To: to, Request: in.RequestID, Client: fairshare.Client(r.RemoteAddr).String()})
 	if err != nil {

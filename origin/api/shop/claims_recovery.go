@@ -36,7 +36,7 @@ func (s *Handlers) resendLinks(w http.ResponseWriter, r *http.Request, in resend
 	if len(address) > walletlist.MaxEmail || !walletlist.IsEmail(address) {
 		return fault.At("origin/api/shop.resendLinks", fault.Invalid, "/mail", "want one email address")
 	}
-	if err := s.Mail.AskForLinks(address, fairshare.Client(r.RemoteAddr).String()); err != nil {
+	if err := s.Mail.AskForLinks(address, fairshare.Client(r.RemoteAddr).String(), languageOf(r)); err != nil {
 		return err
 	}
 	return rest.Send(w, http.StatusAccepted, struct{}{})

@@ -61,7 +61,7 @@ type newLinkRequest struct {
 }
 
 // makeClaimLink answers POST /v1/passes/{contract}/claim_links {order_id, name, email, mail, lasts_seconds or
-// paid_until, again, deliver}.
+// paid_until, again, deliver, language}.
 func (s *Handlers) makeClaimLink(w http.ResponseWriter, r *http.Request, contract model.Address, in newLinkRequest) error {
 	if !in.Until.IsZero() {
 		if in.Lasts != 0 || in.Until.After(time.Now().AddDate(99, 0, 0)) {

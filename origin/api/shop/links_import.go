@@ -13,6 +13,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/locale"
 	"github.com/streamgate/streamgate/internal/textfile"
 	"github.com/streamgate/streamgate/internal/walletlist"
 	"github.com/streamgate/streamgate/origin/account"
@@ -28,6 +29,7 @@ type importRequest struct {
 	walletlist.OrderOptions
 	dryRun, renew, mail bool
 	lasts               int64 // in seconds; 0 for the collection's time
+	language            locale.Language
 }
 
 func readImportRequest(q url.Values) (in importRequest, err error) {
@@ -47,7 +49,9 @@ func readImportRequest(q url.Values) (in importRequest, err error) {
 			return in, fault.At(op, fault.Invalid, name, "want up to %d values, none of them empty", maxImportChoices)
 		}
 	}
-	return in, nil
+
+	in.language, err = passes.ParseLanguage("language", q.Get("language"))
+	return in, err
 }
 
 // listedOrder is an entry of a list, and what it has or gets.
@@ -109,6 +113,7 @@ func (s *Handlers) importClaimLinks(w http.ResponseWriter, r *http.Request, cont
 	wanted := make([]passes.NewOrder, len(out.Listed))
 	for i, o := range out.Listed {
 		wanted[i] = passes.NewOrder{ID: matches[i].ID, Name: o.Name, Email: o.Email, Lasts: in.lasts, PaidUntil: o.PaidUntil}
+		wanted[i].Language = in.language
 	}
 
 	var made []passes.Order

@@ -57,7 +57,8 @@ func TestClaimPageMayShowPicturesFromTodaysSite(t *testing.T) {
 		if err := p.ClaimPage(w, httptest.NewRequest("GET", "/buy", nil)); err != nil {
 			t.Fatal(err)
 		}
-		if policy := w.Header().Get("Content-Security-Policy"); !strings.Contains(policy, "img-src 'self' "+site+" data:;") {
+		policy := w.Header().Get("Content-Security-Policy")
+		if !strings.Contains(policy, "img-src 'self' "+site+" data:;") {
 			t.Errorf("at %s, the policy is %q", site, policy)
 		}
 	}

@@ -45,8 +45,9 @@ type Config struct {
 	PollInterval time.Duration
 	IsTestChain  func(model.ChainID) bool
 	Tell         func(context.Context, ...model.Event) error // ignores an event whose key it has seen
-	SendLink     func(passes.Order) error                    // emails it once; nil without email
-	Log          *zap.Logger
+	// SendLink emails a link, once for each payment; nil without email.
+	SendLink func(_ passes.Order, _ FirstPayment, portalURL string) error
+	Log      *zap.Logger
 	// TokensOf asks a watcher for the ids of a wallet's tokens.
 	TokensOf func(context.Context, model.TokenRef, model.Wallet) ([]string, error)
 	// WhyPaused says why the passes of a chain cannot be delivered or used now, and is empty if they can.

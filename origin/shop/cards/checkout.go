@@ -8,6 +8,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/locale"
 	"github.com/streamgate/streamgate/origin/shop/cards/stripe"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
@@ -62,12 +63,13 @@ func (s *Service) forSale(contract model.Address) (passes.Collection, error) {
 
 // NewCheckout is a buyer's request.
 type NewCheckout struct {
-	Sale    string
-	To      passes.Recipient // with an Email only if the buyer has proved it
-	Video   model.VideoID    // that the buyer came from; may be empty
-	Series  model.SeriesID   // likewise
-	Earlier string           // the secret of this browser's last checkout, if it does not know how that ended
-	Client  string           // the network address, for its limits
+	Sale     string
+	To       passes.Recipient // with an Email only if the buyer has proved it
+	Video    model.VideoID    // that the buyer came from; may be empty
+	Series   model.SeriesID   // likewise
+	Language locale.Language  // of the buyer's browser; may be empty
+	Earlier  string           // the secret of this browser's last checkout, if it does not know how that ended
+	Client   string           // the network address, for its limits
 	// Replaces is the secret of a member's link. It counts only if To has that pass, or is zero and so stands for its holder.
 	Replaces string
 	// AsLink has the buyer get an unused claim link. To and Replaces must be zero.
@@ -120,7 +122,7 @@ func (s *Service) Checkout(ctx context.Context, n NewCheckout) (Checkout, error)
 	}
 
 	t := signedOrder{Order: newID("card-"), Sale: sale.ID, Contract: sale.Contract, Price: sale.Price, Every: sale.Every,
-		Lasts: sale.Lasts, NoResale: sale.NoResale, To: n.To, Collection: c.Identity()}
+		Lasts: sale.Lasts, NoResale: sale.NoResale, To: n.To, Collection: c.Identity(), Language: n.Language}
 	if err := s.countAttempt(n.Client, t, min(c.Left, s.cfg.Passes.Checkouts.Affordable(c.Chain))); err != nil {
 		return Checkout{}, err
 	}

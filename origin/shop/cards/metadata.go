@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/locale"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 	"github.com/streamgate/streamgate/origin/shop/passes/adoption"
 )
@@ -38,6 +39,8 @@ type signedOrder struct {
 	PasskeyDomain string
 	// Collection is zero in the sessions of release 0.5.
 	Collection adoption.Identity
+	// Language is not signed, because a change does no harm.
+	Language locale.Language
 }
 
 // mac returns 160 bits, in letters and digits.
@@ -88,6 +91,7 @@ func (s *Service) metadataOf(t signedOrder) map[string]string {
 	set("every", t.Every)
 	set("lasts", strconv.FormatInt(t.Lasts, 10))
 	set("no_resale", strconv.FormatBool(t.NoResale))
+	set("language", string(t.Language))
 	set("wallet", t.To.Wallet.String())
 	if p := t.To.Passkey; p != (passes.Credential{}) {
 		key, _ := p.Key.MarshalText() // cannot fail
@@ -142,6 +146,7 @@ func (s *Service) signedOrderOf(metadata map[string]string) (t signedOrder, ours
 	if hmac.Equal([]byte(get("collection_signature")), []byte(s.signCollection(t.Order, get("collection")))) {
 		_ = json.Unmarshal([]byte(get("collection")), &t.Collection)
 	}
+	t.Language = locale.Of(get("language"))
 	t.To.IsAccount = hmac.Equal([]byte(get("account_signature")), []byte(s.signAccount(t.Order)))
 	return t, true
 }

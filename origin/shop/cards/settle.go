@@ -211,19 +211,23 @@ func (st *settlement) askForMinting(isRetry bool) (passes.Order, error) {
 	}
 
 	n := passes.NewOrder{ID: o.PassOrder, Name: st.session.Customer.Name, Email: st.session.Payer(), Lasts: t.Lasts}
+	n.Language = t.Language
 	if o.Every != "" {
 		n.PaidUntil = o.facts().CoversUntil(st.api.Now())
 	}
 	return st.cfg.Passes.Checkouts.Fulfil(o.Contract, passes.Paid{NewOrder: n, To: t.To, NoResale: t.NoResale, PasskeyDomain: t.PasskeyDomain})
 }
 
-// sendLink emails the link of a new order. A full outbox must not hold up the order; the buyer can ask for the link.
+// sendLink emails the payment and the link of a new order. A full outbox must not hold up the order; the buyer can ask
+// for the link.
 func (st *settlement) sendLink(pass passes.Order) error {
-	isNew := st.was.State == Unpaid || st.was.State == Unfulfilled
+	isNew := st.was.State == Unpaid || (st.was.State == Unfulfilled && !st.order.Subscription.IsRenewal)
 	if st.cfg.SendLink == nil || !isNew || pass.Email == "" || pass.Withheld || pass.IsCancelled() {
 		return nil
 	}
-	err := st.cfg.SendLink(pass)
+
+	a, _ := st.connected() // without an account there is no portal
+	err := st.cfg.SendLink(pass, st.order.firstPayment(), a.PortalURL)
 	if fault.KindOf(err) == fault.TooMany {
 		st.cfg.Log.Warn("link of an order not sent", zap.String("order", st.order.ID), zap.Error(err))
 		return nil

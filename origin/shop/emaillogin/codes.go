@@ -15,6 +15,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/locale"
 	"github.com/streamgate/streamgate/origin/shop/mail"
 )
 
@@ -35,8 +36,9 @@ const (
 
 // request asks for an email.
 type request struct {
-	account Account
-	next    string
+	account  Account
+	next     string
+	language locale.Language
 }
 
 // mailbox is a row of the bucket customer_codes: the emails of the last day.
@@ -59,7 +61,7 @@ var errTooMany = fault.New("origin/shop/emaillogin", fault.TooMany, "too many at
 
 // AskForCode has a code and a link sent to an address. next is the path of the page that the link continues with, or
 // empty. Neither the result nor the time that it takes depends on whose address it is.
-func (s *Service) AskForCode(address, next, network string) error {
+func (s *Service) AskForCode(address, next, network string, language locale.Language) error {
 	account, err := s.AccountOf(address)
 	if err != nil {
 		return err
@@ -74,7 +76,7 @@ func (s *Service) AskForCode(address, next, network string) error {
 		return errTooMany
 	}
 	select {
-	case s.requests <- request{account, next}:
+	case s.requests <- request{account, next, language}:
 		return nil
 	default:
 		return errTooMany
@@ -122,7 +124,8 @@ func (s *Service) sendCode(r request) error {
 		return err
 	}
 
-	s.cfg.Mail.SendCode(mail.Code{To: box.Email, Digits: email.Code, Link: link, IsCustomer: isCustomer})
+	s.cfg.Mail.SendCode(mail.Code{To: box.Email, Digits: email.Code, Link: link, IsCustomer: isCustomer,
+		Language: r.language})
 	return nil
 }
 

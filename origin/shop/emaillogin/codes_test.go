@@ -132,7 +132,7 @@ func TestStrangersCannotFloodAMailboxOrLockItsOwnerOut(t *testing.T) {
 func TestFloodsFromOneNetworkAreRefused(t *testing.T) {
 	s := open(t)
 	for n := range 100 { // a class signs in
-		must(t, s.AskForCode(fmt.Sprintf("pupil%d@school.example", n), "", "school"))
+		must(t, s.AskForCode(fmt.Sprintf("pupil%d@school.example", n), "", "school", ""))
 		must(t, s.TakeRequests())
 		_, _, err := s.Verify(t.Context(), codeOf(s.emails[n]), emaillogin.Browser{Network: "school"})
 		must(t, err)
@@ -141,7 +141,7 @@ func TestFloodsFromOneNetworkAreRefused(t *testing.T) {
 	asked, guessed := 0, 0
 	for n := range 200 {
 		address := fmt.Sprintf("victim%d@yard.example", n)
-		if err := s.AskForCode(address, "", "spammer"); fault.KindOf(err) != fault.TooMany {
+		if err := s.AskForCode(address, "", "spammer", ""); fault.KindOf(err) != fault.TooMany {
 			asked++
 		}
 		guess := emaillogin.Proof{Email: address, Code: "00000000"}
@@ -162,7 +162,7 @@ func TestAnswersDoNotRevealWhoIsACustomer(t *testing.T) {
 	answers := map[string]string{}
 	for _, address := range []string{ida, uwe} {
 		before := len(s.emails)
-		asked := s.AskForCode(address, "", "")
+		asked := s.AskForCode(address, "", "", "")
 		if len(s.emails) != before {
 			t.Error("the answer has waited for the email")
 		}
@@ -180,7 +180,7 @@ func TestLinkContinuesOnlyOnTheOriginsOwnPages(t *testing.T) {
 	s := open(t)
 	for _, next := range []string{"https://evil.example/buy", "//evil.example", "/buy/../studio", "/\\evil.example", "javascript:1",
 		"/buy?" + strings.Repeat("a", 2000)} {
-		if err := s.AskForCode(ida, next, ""); fault.KindOf(err) != fault.Invalid {
+		if err := s.AskForCode(ida, next, "", ""); fault.KindOf(err) != fault.Invalid {
 			t.Errorf("%.30q: %v", next, err)
 		}
 	}

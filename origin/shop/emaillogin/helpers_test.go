@@ -100,7 +100,7 @@ func (s *site) wait(d time.Duration) { s.now = s.now.Add(d) }
 func (s *site) ask(address string) mail.Code {
 	s.t.Helper()
 	before := len(s.emails)
-	must(s.t, s.AskForCode(address, "/buy?sale=1", fmt.Sprint(s.now)))
+	must(s.t, s.AskForCode(address, "/buy?sale=1", fmt.Sprint(s.now), ""))
 	must(s.t, s.TakeRequests())
 
 	if len(s.emails) == before {

@@ -30,7 +30,7 @@ func TestBuyersGoFirstAndUseTheReserve(t *testing.T) {
 
 	// Requests for lost links leave half of the reserve.
 	for _, order := range list[:10] {
-		must(t, o.AskForLinks(order.Email, "network"))
+		must(t, o.AskForLinks(order.Email, "network", ""))
 	}
 	if n := o.sendFor(time.Minute); n != 38 {
 		t.Errorf("%d arrived", n)

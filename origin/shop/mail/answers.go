@@ -135,6 +135,8 @@ func (e entry) settled(state State, detail string, now time.Time) entry {
 	e.Status = Status{State: state, Detail: detail, At: now}
 	e.attempts = attempts{}
 	e.Notice = noticeContent{}
+	e.Language = ""
+	e.Payment = Payment{At: e.Payment.At}
 	return e
 }
 

@@ -2,12 +2,12 @@ package mail
 
 import (
 	"crypto/rand"
-	"fmt"
 	"strings"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/internal/model/locale"
 	"github.com/streamgate/streamgate/origin/shop/mail/relay"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
@@ -27,6 +27,7 @@ type Code struct {
 	Digits     string
 	Link       string // its secret
 	IsCustomer bool
+	Language   locale.Language // of the browser that has asked; may be empty
 }
 
 func codeKindFor(isCustomer bool) kind {
@@ -78,21 +79,25 @@ func (o *Outbox) composeCode(e entry) (_ relay.Message, obsolete string) {
 		return relay.Message{}, "the code has expired"
 	}
 
-	l := o.newLetter()
-	l.subject = fmt.Sprintf("%s is your code for %s", e.code.Digits, l.site)
-	l.add("Your code is %s. It works once, for %.0f minutes.", e.code.Digits, CodeTime.Minutes())
-	l.add("Or continue with this link, which works once, for a day:\n%s/account#%s", l.origin, e.code.Link)
-	l.add("Whoever has the code or the link can use your account, so do not pass them on. If you did not ask for them, ignore this email.")
+	l := o.newLetter(e.code.Language)
+	l.subject = l.say("{code} is your code for {site}", "{code}", e.code.Digits, "{site}", l.site)
+	l.add("Your code is {code}. It works once, for {n} minutes.", "{code}", e.code.Digits, "{n}", CodeTime.Minutes())
+	l.addLink(l.origin+"/account#"+e.code.Link, "Or continue with this link, which works once, for a day:")
+	l.add("Whoever has the code or the link can use your account, so do not pass them on. " +
+		"If you did not ask for them, ignore this email.")
 	return l.message(e, e.code.To, o.now()), ""
 }
 
 // AnnounceMove tells the owner of an email account that a pass is about to leave it. It is stored and sent like a
 // notice to the team, so that no limit holds it back.
 func (o *Outbox) AnnounceMove(address string, pass passes.Purchase, to model.Wallet) error {
-	l := o.newLetter()
-	l.add("Somebody who is signed in with this address has asked to move your pass “%s” to the wallet %s.", pass.PassName, evm.Checksum(to))
+	l := o.newLetter(o.languageOf(pass)) // not that of the request, which may be a thief's
+	l.add("Somebody who is signed in with this address has asked to move your pass “{pass}” to the wallet {wallet}.",
+		"{pass}", pass.PassName, "{wallet}", evm.Checksum(to))
 	l.add("If that was you, there is nothing to do. From now on, sign in with that wallet to watch.")
-	l.add("If not, somebody else can read your email. Change its password, choose “Sign out everywhere” on this page, "+
-		"and contact us at once:\n%s/account", l.origin)
-	return o.Notify(Notice{ID: "move " + strings.ToLower(rand.Text()), To: address, Subject: "Your pass is moving to a wallet", Text: l.text()})
+	l.addLink(l.origin+"/account", "If not, somebody else can read your email. Change its password, "+
+		"choose “Sign out everywhere” on this page, and contact us at once:")
+
+	return o.Notify(Notice{ID: "move " + strings.ToLower(rand.Text()), To: address,
+		Subject: l.say("Your pass is moving to a wallet"), Text: l.text(), Language: l.language})
 }

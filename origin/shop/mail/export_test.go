@@ -3,6 +3,8 @@ package mail
 import (
 	"context"
 	"time"
+
+	"github.com/streamgate/streamgate/internal/model/locale"
 )
 
 // TakeRequests handles the requests of buyers that wait, as Run would.
@@ -21,3 +23,9 @@ func (o *Outbox) SendDue(ctx context.Context) time.Time {
 	}
 	return next
 }
+
+// Translations returns the phrases of each language but English.
+func Translations() map[locale.Language]map[string]string { return translations() }
+
+// RefOf names an order.
+var RefOf = refOf

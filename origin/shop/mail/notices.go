@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model/locale"
 	"github.com/streamgate/streamgate/internal/walletlist"
 	"github.com/streamgate/streamgate/origin/shop/mail/relay"
 )
@@ -26,6 +27,8 @@ type Notice struct {
 	To      string
 	Subject string // is put on one line
 	Text    string
+	// Language is that of the text; empty for English.
+	Language locale.Language
 }
 
 // noticeContent is what the row of a notice holds until it is settled.
@@ -34,6 +37,8 @@ type noticeContent struct {
 	To       string `json:"to"`
 	Subject  string `json:"subject"`
 	Text     string `json:"text"`
+
+	Language locale.Language `json:"language,omitempty"`
 }
 
 func noticeKey(id string) entryKey {
@@ -74,7 +79,8 @@ func (o *Outbox) Notify(notices ...Notice) error {
 			Kind:      teamKind,
 			Status:    Status{State: Waiting, At: o.now()},
 			MessageID: key.notice,
-			Notice:    noticeContent{Sequence: sequence, To: n.To, Subject: walletlist.Plain(n.Subject), Text: n.Text},
+			Notice: noticeContent{Sequence: sequence, To: n.To, Subject: walletlist.Plain(n.Subject), Text: n.Text,
+				Language: n.Language},
 		})
 	}
 
@@ -101,7 +107,8 @@ func (o *Outbox) NoticeStatus(id string) *Status {
 
 func (o *Outbox) composeNotice(e entry) relay.Message {
 	n := e.Notice
-	return relay.Message{ID: e.MessageID, Date: o.now(), FromName: o.cfg.Brand().Name, To: n.To, Subject: n.Subject, Text: n.Text}
+	return relay.Message{ID: e.MessageID, Date: o.now(), FromName: o.cfg.Brand().Name, To: n.To,
+		Subject: n.Subject, Text: n.Text, Language: n.Language}
 }
 
 // forgetNotices deletes the settled notices that are too old or too many. It needs o.mu.

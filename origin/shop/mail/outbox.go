@@ -15,6 +15,7 @@ import (
 	"github.com/streamgate/streamgate/internal/conf/brand"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/locale"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/shop/due"
@@ -83,7 +84,10 @@ type entry struct {
 	Asked  []time.Time   `json:"asked_at,omitempty"` // by the buyer, within a day
 	EndsAt time.Time     `json:"ends_at,omitzero"`   // of the pass that a reminder is about
 	Notice noticeContent `json:"notice,omitzero"`
-	code   Code
+	// Language is that of whoever has asked for an address's links. It is only for this message.
+	Language locale.Language `json:"language,omitempty"`
+	Payment  Payment         `json:"payment,omitzero"` // that a link confirms
+	code     Code
 }
 
 // attempts is what a waiting entry remembers of its failures.
@@ -119,7 +123,7 @@ func newEntry(k kind, order passes.OrderRef, now time.Time) entry {
 	return entry{Kind: k, Order: order, Status: Status{State: Waiting, At: now}, MessageID: strings.ToLower(rand.Text())}
 }
 
-// Config configures an Outbox. All fields but Now and Relay are required.
+// Config configures an Outbox. All fields but Now, Language and Relay are required.
 type Config struct {
 	DB *kv.DB
 	// Relay and DailyLimit hold until UseRelay changes them. Outbox.mu guards them.
@@ -133,6 +137,7 @@ type Config struct {
 	// Membership returns the one that pays for an order's pass, or nil.
 	Membership func(passes.Order) *model.Membership
 	Brand      func() brand.Brand
+	Language   locale.Language  // for customers whose own is not known; empty for English
 	PublicURL  string           // of the origin, without a slash at the end
 	Now        func() time.Time // nil for time.Now
 	Log        *zap.Logger
@@ -143,7 +148,7 @@ type Outbox struct {
 	cfg      Config
 	rows     *kv.Bucket
 	sender   *due.Scheduler[entryKey]
-	requests chan string   // the addresses for which somebody has asked
+	requests chan request
 	askers   quota.Counter // by network address
 
 	mu            sync.Mutex // guards the rest, and orders writes
@@ -171,7 +176,8 @@ func Open(cfg Config) (*Outbox, error) {
 	if cfg.Now == nil {
 		cfg.Now = time.Now
 	}
-	o := &Outbox{cfg: cfg, rows: cfg.DB.Bucket("mail_outbox"), askers: quota.Counter{Window: askWindow}, requests: make(chan string, maxRequests),
+	o := &Outbox{cfg: cfg, rows: cfg.DB.Bucket("mail_outbox"), askers: quota.Counter{Window: askWindow},
+		requests: make(chan request, maxRequests),
 		entries: map[entryKey]entry{}, waiting: map[entryKey]bool{}, notices: map[entryKey]bool{},
 		warnedAt: map[relay.Cause]time.Time{}, refusedBuyers: map[entryKey]time.Time{}}
 	o.sender = due.New(due.Config[entryKey]{Tasks: o.tasks, Batches: 1, RunBatch: o.sendBatch})

@@ -191,7 +191,7 @@ func TestChangedOrdersSendNothing(t *testing.T) {
 	o.order("readdressed", "other@yard.example")
 	must(t, o.orders.Buyers.EraseOrder(course, all[3].Token))
 	for _, address := range []string{"cancelled@yard.example", "replaced@yard.example", "erased@yard.example", "nobody@yard.example"} {
-		must(t, o.AskForLinks(address, "network"))
+		must(t, o.AskForLinks(address, "network", ""))
 	}
 	if o.sendFor(time.Hour) != 0 {
 		t.Errorf("%+v", o.box.Messages())
@@ -231,7 +231,7 @@ func TestDailyLimitDelaysAListButNotABuyer(t *testing.T) {
 	o.mail(all...)
 	o.sendFor(time.Hour)
 	o.restart()
-	must(t, o.AskForLinks("BUYER39@yard.example", "network"))
+	must(t, o.AskForLinks("BUYER39@yard.example", "network", ""))
 	if n := o.sendFor(time.Hour); n != 10 || o.box.Messages()[9].Subject != "Your links for Yard" {
 		t.Errorf("%d messages on the first day", n)
 	}
@@ -245,7 +245,7 @@ func TestNobodyCanFloodAMailbox(t *testing.T) {
 	o.order("1", "ida@yard.example")
 	o.order("2", "Ida@yard.example")
 	for i := range 200 {
-		must(t, o.AskForLinks("ida@yard.example", fmt.Sprint("network", i)))
+		must(t, o.AskForLinks("ida@yard.example", fmt.Sprint("network", i), ""))
 		if n := o.sendFor(10 * time.Second); i < 6 && n != 1 {
 			t.Fatalf("%d messages within a minute", n)
 		}
@@ -256,7 +256,7 @@ func TestNobodyCanFloodAMailbox(t *testing.T) {
 	}
 	for _, address := range []string{"ida@yard.example", "nobody@yard.example"} {
 		for i := range 31 {
-			if err := o.AskForLinks(address, address); (fault.KindOf(err) == fault.TooMany) != (i == 30) {
+			if err := o.AskForLinks(address, address, ""); (fault.KindOf(err) == fault.TooMany) != (i == 30) {
 				t.Errorf("request %d for %s: %v", i, address, err)
 			}
 		}

@@ -75,18 +75,21 @@ func (o *Outbox) needsNoReminder(p passes.Purchase) bool {
 }
 
 func (l *letter) writeReminder(p passes.Purchase, endsAt time.Time, m *model.Membership) {
-	l.subject = "Your pass ends soon: " + p.PassName
-	l.add("Your pass “%s” ends on %s.", p.PassName, endsAt.UTC().Format("2 January 2006 at 15:04 UTC"))
+	l.subject = l.say("Your pass ends soon: {pass}", "{pass}", p.PassName)
+	l.add("Your pass “{pass}” ends on {time}.", "{pass}", p.PassName, "{time}", l.language.Time(endsAt))
+
 	switch {
 	case m != nil && m.Reason != model.ReasonPaymentFailed && m.InvoiceURL != "":
-		l.add("An invoice is waiting for you. To keep watching, pay or confirm it:\n%s", m.InvoiceURL)
+		l.addLink(m.InvoiceURL, "An invoice is waiting for you. To keep watching, pay or confirm it:")
 	case m != nil && m.State == model.MembershipPastDue && m.Reason == model.ReasonPaymentFailed && m.PortalURL != "":
-		l.add("Your last payment failed. To keep watching, update your card:\n%s", m.PortalURL)
+		l.addLink(m.PortalURL, "Your last payment failed. To keep watching, update your card:")
 	case m != nil && m.State == model.MembershipEnding && m.PortalURL != "":
-		l.add("Your membership is cancelled, and you will not be charged again. If you change your mind, you can continue it here:\n%s", m.PortalURL)
+		l.addLink(m.PortalURL, "Your membership is cancelled, and you will not be charged again. "+
+			"If you change your mind, you can continue it here:")
 	case m == nil:
 		l.add("If you have a subscription for it with one of our shops, there is nothing to do.")
 	}
-	l.add("This link leads to your videos, and shows how to continue:\n%s", l.linkOf(p))
+
+	l.addLink(l.linkOf(p), "This link leads to your videos, and shows how to continue:")
 	l.add("This is the only reminder that we send.")
 }

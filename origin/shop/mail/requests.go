@@ -8,6 +8,7 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model/locale"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
@@ -26,12 +27,18 @@ const (
 	noticeDelay = time.Minute
 )
 
+// request asks for the links of an address.
+type request struct {
+	address  string
+	language locale.Language
+}
+
 // AskForLinks has the links of an address sent to it, if it has any. Neither the result nor the time that it takes
-// depends on the address.
-func (o *Outbox) AskForLinks(address, network string) error {
+// depends on the address. Anybody can ask, so the language, which may be empty, is only for this email.
+func (o *Outbox) AskForLinks(address, network string, language locale.Language) error {
 	if o.askers.Take(network, perNetwork) {
 		select {
-		case o.requests <- address:
+		case o.requests <- request{address, language}:
 			return nil
 		default:
 		}
@@ -42,8 +49,8 @@ func (o *Outbox) AskForLinks(address, network string) error {
 func (o *Outbox) takeRequests(ctx context.Context) error {
 	for {
 		select {
-		case address := <-o.requests:
-			if err := o.queueLinks(address); err != nil {
+		case r := <-o.requests:
+			if err := o.queueLinks(r); err != nil {
 				o.cfg.Log.Warn("request for links not stored", zap.Error(err))
 			}
 		case <-ctx.Done():
@@ -52,8 +59,8 @@ func (o *Outbox) takeRequests(ctx context.Context) error {
 	}
 }
 
-func (o *Outbox) queueLinks(address string) error {
-	all := o.cfg.Buyers.PurchasesOf(address)
+func (o *Outbox) queueLinks(r request) error {
+	all := o.cfg.Buyers.PurchasesOf(r.address)
 	if len(o.usable(all)) == 0 {
 		return nil
 	}
@@ -61,6 +68,7 @@ func (o *Outbox) queueLinks(address string) error {
 	defer o.mu.Unlock()
 	now := o.now()
 	e := newEntry(againKind, refOf(all[0].Order), now)
+	e.Language = r.language
 	was := o.entries[e.key()]
 	e.Asked = slices.DeleteFunc(slices.Clone(was.Asked), func(at time.Time) bool { return now.Sub(at) >= 24*time.Hour })
 	isTooSoon := len(e.Asked) > 0 && now.Sub(e.Asked[len(e.Asked)-1]) < mailboxGap

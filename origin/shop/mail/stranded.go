@@ -79,15 +79,10 @@ func (o *Outbox) rescuable(address string) []passes.Purchase {
 
 // writeMoved adds the way to move stranded passes to a letter.
 func (o *Outbox) writeMoved(l *letter, stranded []passes.Purchase) {
-	var names []string
-	for _, p := range stranded[:min(len(stranded), maxListed)] {
-		names = append(names, "- "+p.PassName)
-	}
-
-	l.add("We have moved from %s to %s. Your passkey belongs to the old address, so you need a new one for:",
-		stranded[0].StrandedAt, o.cfg.Buyers.PasskeyDomain())
-	l.add("%s", strings.Join(names, "\n"))
-	l.add("Open this link to create it. It costs nothing, and you keep everything that you have paid for:\n%s/recover#%s",
-		l.origin, o.cfg.Buyers.RescueToken(refOf(stranded[0].Order)))
+	l.add("We have moved from {old} to {new}. Your passkey belongs to the old address, so you need a new one for:",
+		"{old}", stranded[0].StrandedAt, "{new}", o.cfg.Buyers.PasskeyDomain())
+	l.addNames(stranded[:min(len(stranded), maxListed)])
+	l.addLink(l.origin+"/recover#"+o.cfg.Buyers.RescueToken(refOf(stranded[0].Order)),
+		"Open this link to create it. It costs nothing, and you keep everything that you have paid for:")
 	l.add("The link works until you use it. Whoever has it can take your passes, so do not forward this email.")
 }

@@ -76,13 +76,13 @@ func TestMailboxGetsStrandedPassOnlyWithConsent(t *testing.T) {
 	o := open(t, 100)
 	o.strand(o.order("1", "ida@yard.example"))
 
-	must(t, o.AskForLinks("ida@yard.example", "network"))
+	must(t, o.AskForLinks("ida@yard.example", "network", ""))
 	if got := o.tokens(); len(got) != 0 {
 		t.Errorf("%d tokens before the team has asked, with recovery off", len(got))
 	}
 
 	o.wantTold(1)
-	must(t, o.AskForLinks("ida@yard.example", "network"))
+	must(t, o.AskForLinks("ida@yard.example", "network", ""))
 	if got := o.tokens(); len(got) != 2 {
 		t.Errorf("%d tokens, want the team's and the one that she has asked for", len(got))
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/locale"
 )
 
 // Buyers finds orders by their person: to write to them, to recover their passes, and to erase them.
@@ -79,6 +80,25 @@ func (s Buyers) PurchasesOf(email string) []Purchase {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.purchases(s.ordersOfBuyer(buyerKey(strings.TrimSpace(email))))
+}
+
+// NoteLanguage gives a language to the orders of an address that have none. The caller needs proof of the mailbox.
+func (s Buyers) NoteLanguage(email string, language locale.Language) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+
+	for _, l := range s.ordersOfBuyer(buyerKey(email)) {
+		if language == "" || l.order.Language != "" {
+			continue
+		}
+
+		o := *l.order
+		o.Language = language
+		if err := s.commit(l.collection, &o); err != nil {
+			return fault.Wrap("origin/shop/passes.NoteLanguage", err)
+		}
+	}
+	return nil
 }
 
 // RecoveryToken returns a token for all recoverable passes with the address of an order.

@@ -25,8 +25,8 @@ func (s *registry) name(w model.Wallet, o *order) {
 	}
 }
 
-// EraseWallet removes the names, addresses, ids and credentials from the orders that a wallet has claimed, and from the
-// unclaimed orders with the same email address. They can still be cancelled.
+// EraseWallet removes the names, addresses, ids, languages and credentials from the orders that a wallet has claimed,
+// and from the unclaimed orders with the same email address. They can still be cancelled.
 func (s Buyers) EraseWallet(w model.Wallet) error {
 	const op = "origin/shop/passes.EraseWallet"
 	s.mu.Lock()
@@ -87,6 +87,7 @@ func (s Buyers) erase(l link) error {
 	o := *l.order
 	o.ID, o.Name, o.Email = "", "", ""
 	o.Credentials = nil
+	o.Language = ""
 	return s.commit(l.collection, &o)
 }
 

@@ -128,6 +128,7 @@ func (s Claims) firstClaim(c *collection, o *order, to Recipient) []record {
 	used := *o
 	used.noteCredential(p, to.Passkey)
 	used.noteAccount(to)
+	used.noteLanguage(to)
 	return c.withAccount(to, &used, &next)
 }
 

@@ -168,6 +168,7 @@ func (s Claims) orderFree(f FreeClaim, seen model.Sale) (secret string, err erro
 	}
 	o.noteCredential(nil, f.To.Passkey)
 	o.noteAccount(f.To)
+	o.Language = f.To.Language
 	p := &pass{Gift: Gift{Wallet: wallet, Number: o.Number, State: Waiting}, Lasts: o.Lasts, AskedAt: time.Now().UTC()}
 	p.Passkey = f.To.Passkey.Key
 	if err := s.commit(c, c.withAccount(f.To, &o, p)...); err != nil {

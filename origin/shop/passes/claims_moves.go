@@ -10,6 +10,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/internal/model/locale"
 	"github.com/streamgate/streamgate/internal/security/passkey"
 )
 
@@ -27,6 +28,7 @@ type Recipient struct {
 	// IsAccount is set for an email account, whose Passkey the origin holds. Email is its address, if that is at hand.
 	IsAccount bool
 	Email     string
+	Language  locale.Language // of the browser that asks; may be empty
 }
 
 // Move is a viewer's request to move a pass from their passkey to a wallet or another passkey.
@@ -135,6 +137,7 @@ func (s Claims) startMove(c *collection, o order, to Recipient) (err error) {
 	s.name(to.Wallet, &o)
 	o.noteCredential(p, to.Passkey)
 	o.noteAccount(to)
+	o.noteLanguage(to)
 	o.Replacing = false
 	return s.commit(c, c.withAccount(to, &o, p)...)
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/locale"
 	"github.com/streamgate/streamgate/internal/walletlist"
 	"github.com/streamgate/streamgate/origin/account"
 )
@@ -46,6 +47,8 @@ type order struct {
 	// Readdressed is set if its address comes from a request without its name. Emails then omit the name, because that
 	// caller may have chosen a mailbox of its own.
 	Readdressed bool `json:"readdressed,omitempty"`
+	// Language is that of its emails; empty if it is not known. Release 0.5 drops it.
+	Language locale.Language `json:"language,omitempty"`
 
 	byCard bool // it has paidTerms
 }
@@ -62,6 +65,8 @@ type Order struct {
 	Wallet    model.Wallet `json:"wallet,omitzero"` // that claimed it, or that it was moved to
 	Lasts     int64        `json:"lasts_seconds,omitempty"`
 	CreatedAt time.Time    `json:"created_at"`
+
+	Language locale.Language `json:"language,omitempty"` // of its emails
 
 	Status    `json:"-"`    // which State translates
 	Contract  model.Address `json:"-"`
@@ -92,6 +97,7 @@ func (c *collection) view(o *order) Order {
 		ID: o.ID, Name: o.Name, Email: o.email(), CreatedAt: o.CreatedAt, Maker: o.Maker,
 		Contract: c.Contract, Token: strconv.FormatInt(o.Number, 10), Lasts: o.Lasts, NoResale: c.paid[o.Number].NoResale,
 		Secret: c.secret(o), Withheld: o.Withheld, HadLink: o.Generation > 0, Replaced: o.Generation > 1}
+	out.Language = o.Language
 	out.InAccount = c.accounts[out.Wallet]
 
 	if p := c.passes[o.Number]; p == nil {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/locale"
 	"github.com/streamgate/streamgate/internal/walletlist"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/shop/label"
@@ -22,6 +23,8 @@ type NewOrder struct {
 	Name  string `json:"name"`
 	Email string `json:"email"`
 	Lasts int64  `json:"lasts_seconds"` // from the claim; 0 for the collection's time
+	// Language is that of the emails. It is a tag such as de or pt-BR; one that the player lacks means English.
+	Language locale.Language `json:"language"`
 	// Again replaces a cancelled order by a new one with the same id.
 	Again bool `json:"again"`
 	// PaidUntil is when the pass ends, however late it is claimed. It replaces Lasts.
@@ -36,10 +39,27 @@ func (n NewOrder) tidy() (NewOrder, error) {
 	if n.Email != "" && !isAddress {
 		return n, fault.At("origin/shop/passes", fault.Invalid, "/email", "want one email address")
 	}
+
+	language, badLanguage := ParseLanguage("/language", string(n.Language))
+	if badLanguage != nil {
+		return n, badLanguage
+	}
+	n.Language = language
+
 	if !n.PaidUntil.IsZero() { // release 0.4 knows only Lasts
 		n.Lasts = min(secondsUntil(n.PaidUntil), maxLasts)
 	}
 	return n, cmp.Or(err, checkLasts(n.Lasts))
+}
+
+// ParseLanguage reads a field of a request, which may be empty. A shop may pass on its buyer's language, so one that
+// the player lacks is no error.
+func ParseLanguage(field, text string) (locale.Language, error) {
+	language := locale.Of(text)
+	if text != "" && language == "" {
+		return "", fault.At("origin/shop/passes", fault.Invalid, field, "want a language tag, such as de or pt-BR")
+	}
+	return language, nil
 }
 
 // secondsUntil is at least 1, because a pass that lasts 0 seconds lasts for ever.
@@ -77,6 +97,7 @@ func (s Orders) Links(contract model.Address, by account.Maker, wanted ...NewOrd
 			}
 			readdressed := n.Name == "" && o.isReaddressedAfter(n)
 			n.Name, n.Email = cmp.Or(n.Name, o.Name), cmp.Or(n.Email, o.Email)
+			n.Language = cmp.Or(n.Language, o.Language)
 			o, known = c.newOrder(n.ID, o.Generation, used), false
 			o.Readdressed = readdressed
 		}
@@ -117,8 +138,9 @@ func (o *order) nextLink() {
 	}
 }
 
-// setTerms applies a request to an order, and reports whether that changed it. A known order takes only two changes:
-// a new email address, unless its link was replaced, and a later end of the paid period, while it is unclaimed.
+// setTerms applies a request to an order, and reports whether that changed it. A known order takes only three changes:
+// a new email address, unless its link was replaced; a later end of the paid period, while it is unclaimed; and a
+// language, while it is unclaimed or has none.
 func (c *collection) setTerms(o *order, n NewOrder, known bool) (changed bool) {
 	isErased := o.ID == ""
 	// The link may have been replaced because a stranger reads the old mailbox, and shops repeat their requests.
@@ -131,6 +153,12 @@ func (c *collection) setTerms(o *order, n NewOrder, known bool) (changed bool) {
 		changed = true
 	}
 	isUnclaimed := c.passes[o.Number] == nil
+	takesLanguage := !isErased && (isUnclaimed || o.Language == "")
+	if takesLanguage && n.Language != "" && n.Language != o.Language {
+		o.Language = n.Language
+		changed = true
+	}
+
 	isExtended := isUnclaimed && !o.PaidUntil.IsZero() && n.PaidUntil.After(o.PaidUntil)
 	if !known {
 		o.Name = n.Name
@@ -140,6 +168,16 @@ func (c *collection) setTerms(o *order, n NewOrder, known bool) (changed bool) {
 		changed = true
 	}
 	return changed
+}
+
+// noteLanguage takes the language of the browser that claims the pass. A buyer by card keeps hers, because the emails
+// go to her even if she has given the link away.
+func (o *order) noteLanguage(to Recipient) {
+	isErased := o.ID == ""
+	isBuyers := o.byCard && o.Language != ""
+	if !isErased && !isBuyers {
+		o.Language = cmp.Or(to.Language, o.Language)
+	}
 }
 
 // setEmail notes when an address replaces another, because whoever reads the earlier mailbox may have used the link.

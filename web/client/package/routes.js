@@ -99,7 +99,7 @@ export const routes = {
   givenPasses: {"method":"GET","path":"/v1/passes/{contract}/wallets","query":["page_size","page_token","fields"],"items":"wallets"},
   healthz: {"method":"GET","path":"/healthz"},
   importArchive: {"method":"POST","path":"/v1/archives/{archive}:import","query":["new"],"once":true},
-  importClaimLinks: {"method":"POST","path":"/v1/passes/{contract}/claim_links:import","query":["column","dry_run","product","include","exclude","every_item","renew","mail","lasts_seconds","deliver"]},
+  importClaimLinks: {"method":"POST","path":"/v1/passes/{contract}/claim_links:import","query":["column","dry_run","product","include","exclude","every_item","renew","mail","lasts_seconds","deliver","language"]},
   importVideo: {"method":"POST","path":"/v1/archives","query":["new"]},
   inviteNode: {"method":"POST","path":"/v1/node_invitations","once":true},
   keepFile: {"method":"POST","path":"/v1/videos/{video}:keepFile","once":true},

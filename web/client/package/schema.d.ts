@@ -4076,6 +4076,8 @@ export interface components {
              * @enum {string}
              */
             deliver?: "link" | "email";
+            /** @description Of the buyer's emails: a tag such as `de` or `pt-BR`. One that the player lacks means English. The browser that claims the link replaces it. */
+            language?: string;
         };
         CancelClaimLinkRequest: {
             order_id: string;
@@ -5088,6 +5090,8 @@ export interface components {
              * @description When it was asked for, or else when it reached its state.
              */
             mail_at?: string;
+            /** @description Of its emails, such as `de`. Missing if it is not known. */
+            language?: string;
         };
         /** @description A person or order of a list. */
         ListedOrder: {
@@ -9377,6 +9381,8 @@ export interface operations {
                 lasts_seconds?: number;
                 /** @description With email, each unused link that has an address is claimed at once, for its account. */
                 deliver?: "link" | "email";
+                /** @description Of the emails, as for a single link. */
+                language?: string;
             };
             header?: never;
             path: {

@@ -12,6 +12,7 @@ import (
 	"golang.org/x/net/idna"
 
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model/locale"
 )
 
 // wordBytes is how much text fits into an encoded word of 75 characters (RFC 2047, 2).
@@ -26,6 +27,7 @@ type Message struct {
 	ReplyTo  string // left out unless it is an address
 	Subject  string
 	Text     string
+	Language locale.Language // empty for English
 }
 
 // Address returns an email address as SMTP needs it. It fails with Invalid for anything but one bare address.
@@ -57,6 +59,7 @@ func (r *Relay) build(m Message) (*gomail.Msg, error) {
 	msg.SetMessageIDWithValue(m.ID + "@" + r.Domain())
 	msg.SetDateWithValue(m.Date)
 	msg.SetGenHeader("Auto-Submitted", "auto-generated") // RFC 3834: no out-of-office replies
+	msg.SetGenHeader(gomail.HeaderContentLang, string(cmp.Or(m.Language, locale.English)))
 	msg.Subject(literal(m.Subject))
 	msg.SetBodyString(gomail.TypeTextPlain, m.Text)
 	return msg, nil

@@ -57,7 +57,9 @@ type ClaimLink struct {
 	// Why the email waits, or was not sent.
 	MailDetail *string `protobuf:"bytes,15,opt,name=mail_detail,json=mailDetail,proto3,oneof" json:"mail_detail,omitempty"`
 	// When it was asked for, or else when it reached its state.
-	MailAt        *timestamppb.Timestamp `protobuf:"bytes,16,opt,name=mail_at,json=mailAt,proto3,oneof" json:"mail_at,omitempty"`
+	MailAt *timestamppb.Timestamp `protobuf:"bytes,16,opt,name=mail_at,json=mailAt,proto3,oneof" json:"mail_at,omitempty"`
+	// Of its emails, such as `de`. Missing if it is not known.
+	Language      *string `protobuf:"bytes,17,opt,name=language,proto3,oneof" json:"language,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -204,6 +206,13 @@ func (x *ClaimLink) GetMailAt() *timestamppb.Timestamp {
 	return nil
 }
 
+func (x *ClaimLink) GetLanguage() string {
+	if x != nil && x.Language != nil {
+		return *x.Language
+	}
+	return ""
+}
+
 type CreateClaimLinkRequest struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
 	Contract string                 `protobuf:"bytes,1,opt,name=contract,proto3" json:"contract,omitempty"`
@@ -223,7 +232,10 @@ type CreateClaimLinkRequest struct {
 	// Instead of `lasts_seconds`: when the pass ends, however late it is claimed.
 	PaidUntil *timestamppb.Timestamp `protobuf:"bytes,8,opt,name=paid_until,json=paidUntil,proto3" json:"paid_until,omitempty"`
 	// With email, an unused link is claimed at once, for the account of the buyer's address. A replaced link is not.
-	Deliver       string `protobuf:"bytes,9,opt,name=deliver,proto3" json:"deliver,omitempty"`
+	Deliver string `protobuf:"bytes,9,opt,name=deliver,proto3" json:"deliver,omitempty"`
+	// Of the buyer's emails: a tag such as `de` or `pt-BR`. One that the player lacks means English. The browser that
+	// claims the link replaces it.
+	Language      string `protobuf:"bytes,10,opt,name=language,proto3" json:"language,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -317,6 +329,13 @@ func (x *CreateClaimLinkRequest) GetPaidUntil() *timestamppb.Timestamp {
 func (x *CreateClaimLinkRequest) GetDeliver() string {
 	if x != nil {
 		return x.Deliver
+	}
+	return ""
+}
+
+func (x *CreateClaimLinkRequest) GetLanguage() string {
+	if x != nil {
+		return x.Language
 	}
 	return ""
 }
@@ -565,7 +584,9 @@ type ImportClaimLinksRequest struct {
 	// collection.
 	LastsSeconds int64 `protobuf:"varint,11,opt,name=lasts_seconds,json=lastsSeconds,proto3" json:"lasts_seconds,omitempty"`
 	// With email, each unused link that has an address is claimed at once, for its account.
-	Deliver       string `protobuf:"bytes,12,opt,name=deliver,proto3" json:"deliver,omitempty"`
+	Deliver string `protobuf:"bytes,12,opt,name=deliver,proto3" json:"deliver,omitempty"`
+	// Of the emails, as for a single link.
+	Language      string `protobuf:"bytes,13,opt,name=language,proto3" json:"language,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -680,6 +701,13 @@ func (x *ImportClaimLinksRequest) GetLastsSeconds() int64 {
 func (x *ImportClaimLinksRequest) GetDeliver() string {
 	if x != nil {
 		return x.Deliver
+	}
+	return ""
+}
+
+func (x *ImportClaimLinksRequest) GetLanguage() string {
+	if x != nil {
+		return x.Language
 	}
 	return ""
 }
@@ -1239,7 +1267,7 @@ var File_streamgate_api_v1_claim_link_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\n" +
-	"\"streamgate/api/v1/claim_link.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x19google/api/httpbody.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1fstreamgate/api/v1/options.proto\x1a\x1cstreamgate/api/v1/pass.proto\"\xe5\x06\n" +
+	"\"streamgate/api/v1/claim_link.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x19google/api/httpbody.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1fstreamgate/api/v1/options.proto\x1a\x1cstreamgate/api/v1/pass.proto\"\x93\a\n" +
 	"\tClaimLink\x12\x19\n" +
 	"\border_id\x18\x01 \x01(\tR\aorderId\x12\x17\n" +
 	"\x04name\x18\x02 \x01(\tH\x00R\x04name\x88\x01\x01\x12\x19\n" +
@@ -1263,7 +1291,8 @@ const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\vmail_detail\x18\x0f \x01(\tH\n" +
 	"R\n" +
 	"mailDetail\x88\x01\x01\x128\n" +
-	"\amail_at\x18\x10 \x01(\v2\x1a.google.protobuf.TimestampH\vR\x06mailAt\x88\x01\x01B\a\n" +
+	"\amail_at\x18\x10 \x01(\v2\x1a.google.protobuf.TimestampH\vR\x06mailAt\x88\x01\x01\x12\x1f\n" +
+	"\blanguage\x18\x11 \x01(\tH\fR\blanguage\x88\x01\x01B\a\n" +
 	"\x05_nameB\t\n" +
 	"\a_detailB\t\n" +
 	"\a_walletB\x10\n" +
@@ -1277,7 +1306,8 @@ const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\v_mail_stateB\x0e\n" +
 	"\f_mail_detailB\n" +
 	"\n" +
-	"\b_mail_at\"\xc4\x02\n" +
+	"\b_mail_atB\v\n" +
+	"\t_language\"\xe0\x02\n" +
 	"\x16CreateClaimLinkRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12\x1f\n" +
@@ -1290,7 +1320,9 @@ const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\n" +
 	"paid_until\x18\b \x01(\v2\x1a.google.protobuf.TimestampR\tpaidUntil\x12*\n" +
 	"\adeliver\x18\t \x01(\tB\x10\x8a\xe7\x18\f\x12\n" +
-	"link emailR\adeliver\"v\n" +
+	"link emailR\adeliver\x12\x1a\n" +
+	"\blanguage\x18\n" +
+	" \x01(\tR\blanguage\"v\n" +
 	"\x14MailClaimLinkRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12\x1f\n" +
@@ -1309,7 +1341,7 @@ const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x121\n" +
 	"\vemail_login\x18\x02 \x01(\tB\x10\xe2A\x01\x02\x8a\xe7\x18\b\x12\x06on offR\n" +
-	"emailLogin\"\x8d\x03\n" +
+	"emailLogin\"\xa9\x03\n" +
 	"\x17ImportClaimLinksRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12.\n" +
@@ -1326,7 +1358,8 @@ const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	" \x01(\bR\x04mail\x12#\n" +
 	"\rlasts_seconds\x18\v \x01(\x03R\flastsSeconds\x12*\n" +
 	"\adeliver\x18\f \x01(\tB\x10\x8a\xe7\x18\f\x12\n" +
-	"link emailR\adeliver\"\xa1\x03\n" +
+	"link emailR\adeliver\x12\x1a\n" +
+	"\blanguage\x18\r \x01(\tR\blanguage\"\xa1\x03\n" +
 	"\vListedOrder\x12\x19\n" +
 	"\border_id\x18\x01 \x01(\tR\aorderId\x12\x17\n" +
 	"\x04name\x18\x02 \x01(\tH\x00R\x04name\x88\x01\x01\x12\x19\n" +
