@@ -178,7 +178,7 @@ func Open(cfg Config) (*Outbox, error) {
 	}
 	o := &Outbox{cfg: cfg, rows: cfg.DB.Bucket("mail_outbox"), askers: quota.Counter{Window: askWindow},
 		requests: make(chan request, maxRequests),
-		entries: map[entryKey]entry{}, waiting: map[entryKey]bool{}, notices: map[entryKey]bool{},
+		entries:  map[entryKey]entry{}, waiting: map[entryKey]bool{}, notices: map[entryKey]bool{},
 		warnedAt: map[relay.Cause]time.Time{}, refusedBuyers: map[entryKey]time.Time{}}
 	o.sender = due.New(due.Config[entryKey]{Tasks: o.tasks, Batches: 1, RunBatch: o.sendBatch})
 
