@@ -22,6 +22,7 @@ import (
 
 	"github.com/streamgate/streamgate/actors/admin/verdict"
 	"github.com/streamgate/streamgate/edge/access/signin"
+	"github.com/streamgate/streamgate/edge/access/thumbnail"
 	"github.com/streamgate/streamgate/edge/access/waiting"
 	"github.com/streamgate/streamgate/edge/content/cache"
 	"github.com/streamgate/streamgate/edge/pages/gateinfo"
@@ -77,7 +78,7 @@ func start(t testing.TB, configure ...func(*server.Config)) *harness {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if h.tokens, err = signin.NewTokens(secret.Fixed(bytes.Repeat([]byte{1}, 32)), time.Hour, nil); err != nil {
+	if h.tokens, err = signin.NewTokens(secret.Fixed(bytes.Repeat([]byte{1}, 32)), time.Hour, checkLogin); err != nil {
 		t.Fatal(err)
 	}
 	names := gateinfo.New(&h.contracts)
@@ -88,6 +89,7 @@ func start(t testing.TB, configure ...func(*server.Config)) *harness {
 		Words: gate.Describe, Ready: h.Ready, Siblings: &h.others, Drain: &h.drain, Load: &h.load, Home: h.home, Directory: directory{h},
 		Page:    fstest.MapFS{"index.html": {Data: []byte("<html><title>StreamGate</title>")}, "assets/a.js": {Data: []byte("x")}, "embed.js": {Data: []byte("e")}, "frame.html": {Data: []byte("<html>")}, "home.html": {Data: []byte(homeHTML)}},
 		Metrics: server.NewMetrics(h.reg), Log: zap.New(h.log), Refusals: h, Claims: h, Waiting: h.waiting, Previews: grants{}, Standing: h.standing,
+		Thumbnails:         thumbnail.NewDecisions(admitOnlyViewer),
 		ReadyWithoutChains: h.readyWithoutChains, Warnings: h.warnings})
 	if err != nil {
 		t.Fatal(err)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/streamgate/streamgate/edge/access/pairing"
 	"github.com/streamgate/streamgate/edge/access/signin"
+	"github.com/streamgate/streamgate/edge/access/thumbnail"
 	"github.com/streamgate/streamgate/edge/access/waiting"
 	"github.com/streamgate/streamgate/edge/overload"
 	"github.com/streamgate/streamgate/edge/pages/gateinfo"
@@ -63,6 +64,10 @@ type Parts struct {
 	Tickets   Tickets
 	// Directory has series and announced videos. Without it, there are none.
 	Directory Directory
+	// Pictures is like Facts, but has only gates and pictures, so that a list loads no manifests. It is optional.
+	Pictures playback.Facts
+	// Thumbnails decides who sees sharp frames in lists. Without it, nobody does.
+	Thumbnails *thumbnail.Decisions
 	// Promotions has what pages sell. It is optional.
 	Promotions Promotions
 	// Gateway serves content by CID to anybody. It is optional.

@@ -40,6 +40,7 @@ func (s *Server) api() []route {
 		{"PUT /v1/library/positions/{video}", s.putPosition},
 		{"GET /v1/videos/{video}", s.limited(overload.VideoRequest, s.inItsBrowser(s.video))},
 		{"GET /v1/videos/{video}/poster.jpg", s.limited(overload.VideoRequest, s.inItsBrowser(s.poster))},
+		{"GET /v1/videos/{video}/thumbnail.jpg", s.limited(overload.VideoRequest, s.inItsBrowser(s.thumbnail))},
 		{"GET /v1/videos/{video}/series", s.limited(overload.VideoRequest, s.inItsBrowser(s.seriesOfVideo))},
 		{"GET /v1/videos/{video}/calendar.ics", s.limited(overload.VideoRequest, s.calendar)},
 		{"GET /v1/offers", s.limited(overload.VideoRequest, s.offers)},

@@ -43,15 +43,21 @@ operator's site.* setting applies again.`,
 		texts[flag] = cmd.Flags().String(flag, "", usage)
 	}
 	logoFile := cmd.Flags().String("logo", "", "PNG, JPEG, WebP or SVG `FILE` of up to 256 KiB")
+	sharp := cmd.Flags().Bool("sharp-thumbnails", false,
+		"show everybody a sharp frame of each gated video; =false blurs them again")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
-		changes, changesLogo := map[string]string{}, cmd.Flags().Changed("logo")
+		changes, changesLogo := map[string]any{}, cmd.Flags().Changed("logo")
 		for flag, value := range texts {
 			if cmd.Flags().Changed(flag) {
 				changes[strings.ReplaceAll(flag, "-", "_")] = *value
 			}
 		}
+		if cmd.Flags().Changed("sharp-thumbnails") {
+			changes["sharp_thumbnails"] = *sharp
+		}
 		if len(changes) == 0 && !changesLogo {
-			return kit.Usagef("nothing to change: want --name, --logo, --accent, --about, --contact or --terms-url")
+			return kit.Usagef("nothing to change: want --name, --logo, --accent, --about, --contact, --terms-url " +
+				"or --sharp-thumbnails")
 		}
 		logo, err := readLogo(*logoFile) // first, so that a wrong file changes nothing
 		if err != nil {
@@ -107,5 +113,11 @@ func showSite(cmd *cobra.Command, d Deps, api *kit.API, c *client.Client) error 
 		value, _ := site[field].(string)
 		fmt.Fprintf(table, "%s\t%s\n", strings.TrimSuffix(field, "_url"), kit.Printable(cmp.Or(value, "(not set)")))
 	}
+
+	thumbnails := "sharp only for those who may watch"
+	if site["sharp_thumbnails"] == true {
+		thumbnails = "sharp for everybody"
+	}
+	fmt.Fprintf(table, "thumbnails\t%s\n", thumbnails)
 	return table.Flush()
 }

@@ -13,6 +13,9 @@ type Storefront struct {
 	Contact  string `json:"contact,omitempty"`   // an email address, or a page over https
 	TermsURL string `json:"terms_url,omitempty"` // a page over https
 	Logo     []byte `json:"logo,omitempty"`
+	// SharpThumbnails makes the frame of a gated video its public poster, instead of the blurred one. Each origin
+	// applies its own setting to its videos.
+	SharpThumbnails bool `json:"sharp_thumbnails,omitempty"`
 	// UpdatedAt is zero if nothing was ever set. Of several origins' storefronts, edges show the latest.
 	UpdatedAt time.Time `json:"updated_at,omitzero"`
 }

@@ -34,6 +34,30 @@ type videoCache interface {
 	Clear()
 }
 
+// videoCaches are several of them.
+type videoCaches []videoCache
+
+// Drop tells them all.
+func (all videoCaches) Drop(id model.VideoID) {
+	for _, c := range all {
+		c.Drop(id)
+	}
+}
+
+// Refresh tells them all.
+func (all videoCaches) Refresh(id model.VideoID) {
+	for _, c := range all {
+		c.Refresh(id)
+	}
+}
+
+// Clear tells them all.
+func (all videoCaches) Clear() {
+	for _, c := range all {
+		c.Clear()
+	}
+}
+
 // OwnershipChanged reports a change of ownership.
 func (l changeListener) OwnershipChanged(ctx context.Context, c model.OwnershipChange) {
 	l.Service.OwnershipChanged(ctx, c)
@@ -61,7 +85,7 @@ func (all pageCaches) Changed() {
 
 // CatalogChanged reports that a video was changed or removed.
 func (l changeListener) CatalogChanged(c codec.CatalogChange) {
-	if c.Video == model.AllVideos { // a creator's sites, or the offer of a series or a pass
+	if c.Video == model.AllVideos { // a creator's sites, the offer of a series or a pass, or sharp thumbnails
 		l.videos.Clear()
 		l.home.Changed() // announced videos have sites too
 		l.catalog.SitesChanged()

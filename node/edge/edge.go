@@ -44,6 +44,7 @@ type role struct {
 	upstream  *upstream.Client // fetches from origins and other edges
 	fetches   *priority.Queue  // orders the fetches of both caches
 	videos    *metadata.Facts  // caches the metadata of published videos
+	pictures  *metadata.Facts  // caches only their gates and pictures
 	origins   *ledger.Origins  // knows when origins last answered, and whether this edge is behind them
 	home      *home.Home       // knows what the home page lists
 	library   *home.Library    // knows what viewers' managed passes open

@@ -23,7 +23,9 @@ func (r *role) followOrigins(closings *closing.Registry) *ledger.Origins {
 	origins := r.origins
 	closings.OnProgress(func(origin model.NodeName, at model.ClosingCursor) { origins.ClosingsRead(time.Now(), origin, at) })
 	grace := r.Conf.Edge.OriginGrace
-	r.videos.SetGuard(graceGuard(grace, r.heardOf, lagGuard(origins, r.upstream.OriginOf, r.ParseGate)))
+	guard := graceGuard(grace, r.heardOf, lagGuard(origins, r.upstream.OriginOf, r.ParseGate))
+	r.videos.SetGuard(guard)
+	r.pictures.SetGuard(guard)
 	status := func() ledger.OriginStatus { return origins.Status(time.Now(), originSilence) }
 	r.parts.AddService("supply from origins", (&supply{role: r, status: status}).run)
 	r.parts.AddCheck(func() []health.Reason { return originReasons(status(), grace, r.yielded.Load()) })

@@ -8,6 +8,7 @@ import (
 
 	"github.com/streamgate/streamgate/cluster/placement"
 	"github.com/streamgate/streamgate/cluster/steering"
+	"github.com/streamgate/streamgate/edge/access/thumbnail"
 	"github.com/streamgate/streamgate/edge/listener"
 	"github.com/streamgate/streamgate/edge/overload"
 	"github.com/streamgate/streamgate/edge/pages/gateinfo"
@@ -77,6 +78,7 @@ func (r *role) serveViewers(parts server.Parts, sessions func() int, wake func(m
 	parts.Siblings, parts.Drain = others{r.Neighbours, r.OtherEdges(), r.Handover()}, r.Drain
 	parts.Page, parts.Log, parts.Metrics = web.Dist(), r.Log, server.NewMetrics(r.Metrics)
 	parts.Directory, parts.Promotions = r.directory, r.promoted
+	parts.Pictures, parts.Thumbnails = r.pictures, thumbnail.NewDecisions(r.decideForViewer)
 	parts.Stranded = r.stranded(r.watchClock(readiness.ready))
 	if r.Conf.Site.Home {
 		parts.Home, parts.Library = r.home, r.library

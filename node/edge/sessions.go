@@ -60,7 +60,8 @@ func (r *role) buildSessions() (*session.Service, *ledger.Ledger, *closing.Regis
 		return nil, nil, nil, err
 	}
 
-	listener := changeListener{sessions, sessions, r.videos, r.waiting, pageCaches{r.home, r.library, r.directory, r.promoted, r.front}}
+	listener := changeListener{sessions, sessions, videoCaches{r.videos, r.pictures}, r.waiting,
+		pageCaches{r.home, r.library, r.directory, r.promoted, r.front}}
 	changes, err := ledger.New(ledger.Config{TakeRefusals: r.Watchers.TakeRefusals, TransferAnnounced: sessions.TransferAnnounced,
 		Origins: origins, HasSessions: sessions.HasSessions},
 		r.Kit, r.Asker, cursorStore{r.DB.Bucket("cursor")}, listener, r.Log, ledger.NewMetrics(r.Metrics))

@@ -53,6 +53,7 @@ func (r *role) connect() (err error) {
 	}
 	r.fetches = priority.NewQueue()
 	r.videos = metadata.New(r.upstream)
+	r.pictures = metadata.New(pictureLoader{r.upstream})
 	r.home = home.New(r.Neighbours, r.upstream, r.Watchers)
 	r.library = home.NewLibrary(r.Neighbours, r.upstream, r.Watchers)
 	r.directory = home.NewDirectory(r.upstream)

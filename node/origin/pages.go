@@ -29,6 +29,10 @@ func (p pages) PublicSeries(ctx context.Context, id model.SeriesID) (model.Publi
 	return p.catalog.PublicSeries(ctx, id)
 }
 
+func (p pages) Pictures(ctx context.Context, id model.VideoID) (model.PublicVideo, error) {
+	return p.posters.Pictures(ctx, id)
+}
+
 // Announcement adds the poster that the video will have once it is published.
 func (p pages) Announcement(ctx context.Context, id model.VideoID) (model.PublicVideo, error) {
 	v, err := p.catalog.Announcement(ctx, id)

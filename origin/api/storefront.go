@@ -3,6 +3,7 @@ package api
 import (
 	"context"
 	"net/http"
+	"strconv"
 
 	"github.com/streamgate/streamgate/internal/conf/brand"
 	"github.com/streamgate/streamgate/internal/fault"
@@ -38,7 +39,7 @@ func (s *Server) sendSite(w http.ResponseWriter, front model.Storefront) error {
 	return rest.Send(w, http.StatusOK, out)
 }
 
-// patchSite answers PATCH /v1/site {name, accent, about, contact, terms_url}.
+// patchSite answers PATCH /v1/site {name, accent, about, contact, terms_url, sharp_thumbnails}.
 func (s *Server) patchSite(w http.ResponseWriter, r *http.Request) error {
 	var in struct {
 		Name     rest.Optional[string] `json:"name"`
@@ -46,6 +47,8 @@ func (s *Server) patchSite(w http.ResponseWriter, r *http.Request) error {
 		About    rest.Optional[string] `json:"about"`
 		Contact  rest.Optional[string] `json:"contact"`
 		TermsURL rest.Optional[string] `json:"terms_url"`
+
+		SharpThumbnails rest.Optional[bool] `json:"sharp_thumbnails"`
 	}
 	if err := rest.ReadJSON(w, r, &in); err != nil {
 		return err
@@ -57,6 +60,9 @@ func (s *Server) patchSite(w http.ResponseWriter, r *http.Request) error {
 			detail[name] = address.Value
 		}
 	}
+	if in.SharpThumbnails.Given {
+		detail["sharp_thumbnails"] = strconv.FormatBool(in.SharpThumbnails.Value)
+	}
 	rest.NoteDetail(r, detail)
 
 	return s.editSite(w, r, func(front *model.Storefront) {
@@ -65,6 +71,9 @@ func (s *Server) patchSite(w http.ResponseWriter, r *http.Request) error {
 			if change.Given {
 				*field = change.Value
 			}
+		}
+		if in.SharpThumbnails.Given {
+			front.SharpThumbnails = in.SharpThumbnails.Value
 		}
 	})
 }

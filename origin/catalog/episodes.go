@@ -59,7 +59,7 @@ func hasCaptions(v model.Video) bool {
 
 // isBlurred reports whether the poster of a video, if it has one, is its blurred frame.
 func (c *Catalog) isBlurred(v model.Video) bool {
-	return v.Poster == nil && !gate.IsPublic(v.Gate)
+	return v.Poster == nil && !c.Storefront().SharpThumbnails && !gate.IsPublic(v.Gate)
 }
 
 // cover chooses the first poster that is not blurred, or else the first one. That of the trailer comes first, if

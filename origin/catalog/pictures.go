@@ -13,6 +13,7 @@ import (
 
 // Pictures are the pictures of a video.
 type Pictures struct {
+	Version uint64 // of the video
 	Gate    json.RawMessage
 	Chosen  *model.Blob // by the creator
 	Frame   *model.Blob // of the video
@@ -35,6 +36,7 @@ func (c *Catalog) Pictures(ctx context.Context, id model.VideoID) (p Pictures, e
 		return p, err
 	}
 	var r struct {
+		Version     uint64          `json:"version"`
 		Gate        json.RawMessage `json:"gate"`
 		Poster      *model.Blob     `json:"poster"`
 		HasManifest bool            `json:"has_manifest"`
@@ -43,7 +45,7 @@ func (c *Catalog) Pictures(ctx context.Context, id model.VideoID) (p Pictures, e
 	if err != nil && fault.KindOf(err) == fault.NotFound {
 		return p, fault.New(op, fault.NotFound, "no video %.80q", string(id))
 	}
-	p.Gate, p.Chosen = r.Gate, r.Poster
+	p.Version, p.Gate, p.Chosen = r.Version, r.Gate, r.Poster
 	if err != nil || !r.HasManifest {
 		return p, fault.Wrap(op, err)
 	}

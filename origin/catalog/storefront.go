@@ -74,7 +74,12 @@ func (c *Catalog) EditStorefront(ctx context.Context, edit func(*model.Storefron
 		if now := c.cfg.Now().UTC().Round(0); now.After(s.UpdatedAt) {
 			s.UpdatedAt = now
 		}
-		return pagesChanged(), rewrite(t, c.front.bucket, storefrontKey, s)
+
+		changed := pagesChanged()
+		if s.SharpThumbnails != c.Storefront().SharpThumbnails { // the facts of videos name their posters
+			changed = everyVideo()
+		}
+		return changed, rewrite(t, c.front.bucket, storefrontKey, s)
 	}, func() {
 		c.front.mu.Lock()
 		defer c.front.mu.Unlock()

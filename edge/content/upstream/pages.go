@@ -23,6 +23,18 @@ func (c *Client) Announcement(ctx context.Context, id model.VideoID, older bool)
 		"/facts/announced/"+url.PathEscape(string(id))+"?shows")
 }
 
+// Pictures gets only the gate and the pictures of a published video; its manifest is empty. It fails with NotFound for
+// an origin of release 0.5, and does not wait for one that is starting, because the caller can use Facts instead.
+func (c *Client) Pictures(ctx context.Context, id model.VideoID) (*model.PublicVideo, error) {
+	const op = "edge/content/upstream.Pictures"
+	v, err := getPage[model.PublicVideo](ctx, c, op, id, true, "/facts/pictures/"+url.PathEscape(string(id)))
+	if err != nil {
+		return nil, err
+	}
+	v.Manifest = &model.Manifest{}
+	return v, nil
+}
+
 // getPage waits for an origin that may be starting again, unless the caller has an older answer.
 func getPage[T any](ctx context.Context, c *Client, op string, key model.VideoID, older bool, path string,
 ) (out *T, err error) {

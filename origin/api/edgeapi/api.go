@@ -206,6 +206,7 @@ func (s *Server) routes() []rest.Route {
 	if s.Pages != nil {
 		routes = append(routes, rest.Route{Pattern: "GET /facts/series/{series}", Handle: s.edgesOnly(s.series)},
 			rest.Route{Pattern: "GET /facts/announced/{video}", Handle: s.edgesOnly(s.announcement)},
+			rest.Route{Pattern: "GET /facts/pictures/{video}", Handle: s.edgesOnly(s.pictures)},
 			rest.Route{Pattern: "POST /facts/membership", Handle: s.edgesOnly(s.membership)},
 			rest.Route{Pattern: "POST /facts/positions", Handle: s.edgesOnly(s.positions)},
 			rest.Route{Pattern: "POST /positions", Handle: s.edgesOnly(s.keepPositions)},

@@ -17,6 +17,8 @@ import (
 type Pages interface {
 	PublicSeries(ctx context.Context, id model.SeriesID) (model.PublicSeries, error)
 	Announcement(ctx context.Context, id model.VideoID) (model.PublicVideo, error)
+	// Pictures returns only the gate and the pictures of a published video.
+	Pictures(ctx context.Context, id model.VideoID) (model.PublicVideo, error)
 	ManagedPasses(ctx context.Context) (model.ManagedPasses, error)
 	PassVideos(ctx context.Context, pass model.TokenRef) (model.PassVideos, error)
 	Membership(ctx context.Context, pass model.TokenRef, w model.Wallet) (model.Membership, error)
@@ -44,6 +46,19 @@ func (s *Server) announcement(w http.ResponseWriter, r *http.Request) error {
 	if err == nil {
 		err = forEdge(r, &v)
 	}
+	if err != nil {
+		return err
+	}
+	return rest.Send(w, http.StatusOK, v)
+}
+
+// pictures answers GET /facts/pictures/{video}.
+func (s *Server) pictures(w http.ResponseWriter, r *http.Request) error {
+	id, err := rest.VideoID(r)
+	if err != nil {
+		return err
+	}
+	v, err := s.Pages.Pictures(r.Context(), id)
 	if err != nil {
 		return err
 	}

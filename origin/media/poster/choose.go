@@ -18,7 +18,7 @@ func (p *Posters) Poster(ctx context.Context, id model.VideoID) ([]byte, error) 
 	if err != nil {
 		return nil, fault.Wrap(op, err)
 	}
-	shown := p.forEverybody(ctx, id, known)
+	shown := p.forEverybody(ctx, id, known, p.blurs(known.Gate))
 	if shown == nil {
 		return nil, fault.New(op, fault.NotFound, "the video has no poster: PUT one")
 	}
@@ -27,11 +27,11 @@ func (p *Posters) Poster(ctx context.Context, id model.VideoID) ([]byte, error) 
 }
 
 // forEverybody returns the poster that everybody may see, nil if there is none.
-func (p *Posters) forEverybody(ctx context.Context, id model.VideoID, known catalog.Pictures) *model.Blob {
+func (p *Posters) forEverybody(ctx context.Context, id model.VideoID, known catalog.Pictures, blurs bool) *model.Blob {
 	if known.Chosen != nil || known.Frame == nil {
 		return known.Chosen
 	}
-	return p.usual(ctx, id, known.Gate, *known.Frame)
+	return p.usual(ctx, id, blurs, *known.Frame)
 }
 
 // ChoosePicture makes a picture the poster of a video.

@@ -10,6 +10,7 @@ import (
 // listedEntry is a listed video as of a version of its record.
 type listedEntry struct {
 	version uint64
+	blurs   bool // the site's setting changes it without a new version
 	video   model.ListedVideo
 }
 
@@ -27,7 +28,8 @@ func (p *Posters) Listed(ctx context.Context) ([]model.ListedVideo, error) {
 	out := make([]model.ListedVideo, 0, len(all))
 	for _, v := range all {
 		e, ok := p.listed[v.ID]
-		if !ok || e.version != v.Version {
+		blurs := p.blurs(v.Gate)
+		if !ok || e.version != v.Version || e.blurs != blurs {
 			known, err := p.Catalog.Pictures(ctx, v.ID)
 			if err != nil && fault.KindOf(err) == fault.NotFound {
 				continue // deleted meanwhile
@@ -35,8 +37,9 @@ func (p *Posters) Listed(ctx context.Context) ([]model.ListedVideo, error) {
 			if err != nil {
 				return nil, fault.Wrap(op, err)
 			}
-			e = listedEntry{v.Version, model.ListedVideo{ID: v.ID, Title: v.Title, Duration: known.Duration, Gate: v.Gate, Poster: p.forEverybody(ctx, v.ID, known), CreatedAt: v.CreatedAt}}
-			e.video.Blurred = e.video.Poster != nil && known.Chosen == nil && p.blurs(known.Gate)
+			e = listedEntry{v.Version, blurs, model.ListedVideo{ID: v.ID, Title: v.Title, Duration: known.Duration,
+				Gate: v.Gate, Poster: p.forEverybody(ctx, v.ID, known, blurs), CreatedAt: v.CreatedAt}}
+			e.video.Blurred = e.video.Poster != nil && known.Chosen == nil && blurs
 			p.listed[v.ID] = e // stays if a later video fails
 		}
 		if e.video.Poster != nil { // otherwise, it may have failed: try again with the next call

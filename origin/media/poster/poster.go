@@ -1,5 +1,6 @@
 // Package poster selects a video's public poster. The creator's own choice comes first. Without one, a public
-// video shows a frame, and a gated video a frame blurred down to its colours.
+// video shows a frame, and a gated video a frame blurred down to its colours, unless the site shows sharp
+// thumbnails to everybody.
 //
 // Edges show the unblurred frame of a gated video only to viewers with access, and IPFS gateways ask this package
 // which blocks to withhold. The blurred poster is rendered when an edge first requests it, and stored with the
@@ -39,6 +40,7 @@ type Catalog interface {
 	// Listed returns the videos of the home page, without manifests.
 	Listed(ctx context.Context) ([]model.Video, error)
 	Pictures(ctx context.Context, id model.VideoID) (catalog.Pictures, error)
+	Storefront() model.Storefront
 	// PutBlurred stores the poster that was made from a frame.
 	PutBlurred(ctx context.Context, id model.VideoID, frame string, poster model.Blob) error
 }
@@ -125,12 +127,33 @@ func (p *Posters) Unpublished(ctx context.Context, id model.VideoID) (model.Publ
 	return p.withPictures(ctx, out), nil
 }
 
+// Pictures returns only the gate and the pictures of what Facts returns, without reading the segments. It fails with
+// NotFound unless the video is published, completely packaged, and has a frame.
+func (p *Posters) Pictures(ctx context.Context, id model.VideoID) (model.PublicVideo, error) {
+	const op = "origin/media/poster.Pictures"
+	if _, err := p.Catalog.Revision(ctx, id); err != nil { // it is not published
+		return model.PublicVideo{}, fault.Wrap(op, err)
+	}
+	known, err := p.Catalog.Pictures(ctx, id)
+	if err != nil {
+		return model.PublicVideo{}, fault.Wrap(op, err)
+	}
+	if known.Frame == nil {
+		return model.PublicVideo{}, fault.New(op, fault.NotFound, "video %s has no frame", id)
+	}
+
+	v := model.PublicVideo{ID: id, Version: known.Version, Gate: known.Gate, Poster: known.Chosen}
+	v.Manifest = &model.Manifest{Poster: known.Frame}
+	return p.withPictures(ctx, v), nil
+}
+
 // withPictures sets the poster for everybody and the frame for viewers with access.
 func (p *Posters) withPictures(ctx context.Context, v model.PublicVideo) model.PublicVideo {
 	v.Still = v.Manifest.Poster
 	if v.Poster == nil && v.Still != nil {
-		v.Poster = p.usual(ctx, v.ID, v.Gate, *v.Still)
-		v.Blurred = v.Poster != nil && p.blurs(v.Gate)
+		blurs := p.blurs(v.Gate)
+		v.Poster = p.usual(ctx, v.ID, blurs, *v.Still)
+		v.Blurred = v.Poster != nil && blurs
 	}
 	if v.Still != nil && len(v.Still.Leaves) > 0 {
 		v.Still = nil // an edge's gateway can only withhold pictures of a single block
@@ -142,11 +165,14 @@ func (p *Posters) withPictures(ctx context.Context, v model.PublicVideo) model.P
 }
 
 // blurs reports whether the automatic poster of a video with this gate is blurred.
-func (p *Posters) blurs(rule []byte) bool { return !gate.IsPublic(rule) }
+func (p *Posters) blurs(rule []byte) bool {
+	return !p.Catalog.Storefront().SharpThumbnails && !gate.IsPublic(rule)
+}
 
-// usual returns the automatic poster of a video, nil if it cannot be made. The frame of a gated video is never used instead.
-func (p *Posters) usual(ctx context.Context, id model.VideoID, rule []byte, frame model.Blob) *model.Blob {
-	if !p.blurs(rule) {
+// usual returns the automatic poster of a video, nil if it cannot be made. A frame that must be blurred is
+// never used instead.
+func (p *Posters) usual(ctx context.Context, id model.VideoID, blurs bool, frame model.Blob) *model.Blob {
+	if !blurs {
 		return &frame
 	}
 	key := string(id) + "/" + frame.CID

@@ -227,3 +227,39 @@ func TestBlurredPosterIsMadeOnceAndKept(t *testing.T) {
 		t.Errorf("a deleted video has a poster: %v", err)
 	}
 }
+
+func TestSiteCanShowSharpThumbnailsToEverybodyAndBlurThemAgain(t *testing.T) {
+	h := open(t)
+	_, err := h.change(t.Context(), "v1", func(v *model.Video) { v.Listed = true })
+	must(t, err)
+
+	for _, isSharp := range []bool{false, true, false} {
+		_, err := h.cat.EditStorefront(t.Context(), func(s *model.Storefront) { s.SharpThumbnails = isSharp })
+		must(t, err)
+
+		facts, poster := h.shown()
+		if (poster == h.frame.CID) != isSharp || facts.Blurred == isSharp || h.withheld(h.frame.CID) == isSharp {
+			t.Errorf("sharp %t: the facts are %+v, or the gateway disagrees", isSharp, facts)
+		}
+		list, err := h.Listed(t.Context())
+		must(t, err)
+		if list[0].Poster.CID != poster || list[0].Blurred == isSharp {
+			t.Errorf("sharp %t: the list has %+v", isSharp, list[0])
+		}
+		light, err := h.Pictures(t.Context(), "v1")
+		must(t, err)
+		if light.Poster.CID != poster || light.Still.CID != h.frame.CID || light.Version != facts.Version {
+			t.Errorf("sharp %t: the pictures are %+v", isSharp, light)
+		}
+	}
+}
+
+func TestUnpublishedVideoHasNoPicturesForEdges(t *testing.T) {
+	h := open(t)
+	_, err := h.change(t.Context(), "v1", func(v *model.Video) { v.State = model.Packaged })
+	must(t, err)
+
+	if _, err := h.Pictures(t.Context(), "v1"); err == nil || fault.KindOf(err) != fault.NotFound {
+		t.Errorf("got %v, want NotFound", err)
+	}
+}

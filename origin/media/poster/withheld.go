@@ -63,9 +63,17 @@ func (p *Posters) Withheld(ctx context.Context, id model.VideoID, text string) (
 	if _, public := slices.BinarySearch(known.sorted, block); public {
 		return false, nil
 	}
-	// The blurred poster is made on demand, without a new revision.
+
+	// The blurred poster is made on demand, and the site's setting changes, both without a new revision.
 	pictures, err := p.Catalog.Pictures(ctx, id)
-	return !slices.Contains(fingerprints(blocksOf(pictures.Blurred)), block), fault.Wrap(op, err)
+	if err != nil {
+		return true, fault.Wrap(op, err)
+	}
+	posters := blocksOf(pictures.Blurred)
+	if pictures.Chosen == nil && p.Catalog.Storefront().SharpThumbnails {
+		posters = append(posters, blocksOf(pictures.Frame)...)
+	}
+	return !slices.Contains(fingerprints(posters), block), nil
 }
 
 // listPublic returns the public blocks of a published video, sorted.

@@ -7124,6 +7124,8 @@ export interface components {
             home_url?: string;
             /** Format: date-time */
             updated_at?: string;
+            /** @description Everybody sees a sharp frame of each gated video that has no poster of its own. */
+            sharp_thumbnails?: boolean;
         };
         /** @description What can change about the brand. Null or an empty text removes a field. */
         SiteChanges: {
@@ -7136,6 +7138,8 @@ export interface components {
             contact?: string | null;
             /** @description A page over https. */
             terms_url?: string | null;
+            /** @description Show everybody a sharp frame of each gated video that has no poster of its own, instead of a blurred one. */
+            sharp_thumbnails?: boolean | null;
         };
         /** @description What can change about an offer. */
         OfferChanges: {

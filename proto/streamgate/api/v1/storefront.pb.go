@@ -41,10 +41,12 @@ type Site struct {
 	// Path of the logo at this origin.
 	LogoUrl *string `protobuf:"bytes,6,opt,name=logo_url,json=logoUrl,proto3,oneof" json:"logo_url,omitempty"`
 	// Address of the home page, if there is one.
-	HomeUrl       *string                `protobuf:"bytes,7,opt,name=home_url,json=homeUrl,proto3,oneof" json:"home_url,omitempty"`
-	UpdatedAt     *timestamppb.Timestamp `protobuf:"bytes,8,opt,name=updated_at,json=updatedAt,proto3,oneof" json:"updated_at,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	HomeUrl   *string                `protobuf:"bytes,7,opt,name=home_url,json=homeUrl,proto3,oneof" json:"home_url,omitempty"`
+	UpdatedAt *timestamppb.Timestamp `protobuf:"bytes,8,opt,name=updated_at,json=updatedAt,proto3,oneof" json:"updated_at,omitempty"`
+	// Everybody sees a sharp frame of each gated video that has no poster of its own.
+	SharpThumbnails *bool `protobuf:"varint,9,opt,name=sharp_thumbnails,json=sharpThumbnails,proto3,oneof" json:"sharp_thumbnails,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *Site) Reset() {
@@ -133,6 +135,13 @@ func (x *Site) GetUpdatedAt() *timestamppb.Timestamp {
 	return nil
 }
 
+func (x *Site) GetSharpThumbnails() bool {
+	if x != nil && x.SharpThumbnails != nil {
+		return *x.SharpThumbnails
+	}
+	return false
+}
+
 // What can change about the brand. Null or an empty text removes a field.
 type SiteChanges struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -144,9 +153,11 @@ type SiteChanges struct {
 	// An email address, or a page over https.
 	Contact *string `protobuf:"bytes,4,opt,name=contact,proto3,oneof" json:"contact,omitempty"`
 	// A page over https.
-	TermsUrl      *string `protobuf:"bytes,5,opt,name=terms_url,json=termsUrl,proto3,oneof" json:"terms_url,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	TermsUrl *string `protobuf:"bytes,5,opt,name=terms_url,json=termsUrl,proto3,oneof" json:"terms_url,omitempty"`
+	// Show everybody a sharp frame of each gated video that has no poster of its own, instead of a blurred one.
+	SharpThumbnails *bool `protobuf:"varint,6,opt,name=sharp_thumbnails,json=sharpThumbnails,proto3,oneof" json:"sharp_thumbnails,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *SiteChanges) Reset() {
@@ -212,6 +223,13 @@ func (x *SiteChanges) GetTermsUrl() string {
 		return *x.TermsUrl
 	}
 	return ""
+}
+
+func (x *SiteChanges) GetSharpThumbnails() bool {
+	if x != nil && x.SharpThumbnails != nil {
+		return *x.SharpThumbnails
+	}
+	return false
 }
 
 // What can change about an offer.
@@ -701,7 +719,7 @@ var File_streamgate_api_v1_storefront_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_storefront_proto_rawDesc = "" +
 	"\n" +
-	"\"streamgate/api/v1/storefront.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x19google/api/httpbody.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\x1a\x1cstreamgate/api/v1/sale.proto\"\xf9\x02\n" +
+	"\"streamgate/api/v1/storefront.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x19google/api/httpbody.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\x1a\x1cstreamgate/api/v1/sale.proto\"\xbe\x03\n" +
 	"\x04Site\x12\x17\n" +
 	"\x04name\x18\x01 \x01(\tH\x00R\x04name\x88\x01\x01\x12\x1b\n" +
 	"\x06accent\x18\x02 \x01(\tH\x01R\x06accent\x88\x01\x01\x12\x19\n" +
@@ -711,7 +729,8 @@ const file_streamgate_api_v1_storefront_proto_rawDesc = "" +
 	"\blogo_url\x18\x06 \x01(\tH\x05R\alogoUrl\x88\x01\x01\x12\x1e\n" +
 	"\bhome_url\x18\a \x01(\tH\x06R\ahomeUrl\x88\x01\x01\x12>\n" +
 	"\n" +
-	"updated_at\x18\b \x01(\v2\x1a.google.protobuf.TimestampH\aR\tupdatedAt\x88\x01\x01B\a\n" +
+	"updated_at\x18\b \x01(\v2\x1a.google.protobuf.TimestampH\aR\tupdatedAt\x88\x01\x01\x12.\n" +
+	"\x10sharp_thumbnails\x18\t \x01(\bH\bR\x0fsharpThumbnails\x88\x01\x01B\a\n" +
 	"\x05_nameB\t\n" +
 	"\a_accentB\b\n" +
 	"\x06_aboutB\n" +
@@ -721,20 +740,23 @@ const file_streamgate_api_v1_storefront_proto_rawDesc = "" +
 	"_terms_urlB\v\n" +
 	"\t_logo_urlB\v\n" +
 	"\t_home_urlB\r\n" +
-	"\v_updated_at\"\xff\x01\n" +
+	"\v_updated_atB\x13\n" +
+	"\x11_sharp_thumbnails\"\xcc\x02\n" +
 	"\vSiteChanges\x12\x1f\n" +
 	"\x04name\x18\x01 \x01(\tB\x06\x8a\xe7\x18\x02p\x01H\x00R\x04name\x88\x01\x01\x12#\n" +
 	"\x06accent\x18\x02 \x01(\tB\x06\x8a\xe7\x18\x02p\x01H\x01R\x06accent\x88\x01\x01\x12!\n" +
 	"\x05about\x18\x03 \x01(\tB\x06\x8a\xe7\x18\x02p\x01H\x02R\x05about\x88\x01\x01\x12%\n" +
 	"\acontact\x18\x04 \x01(\tB\x06\x8a\xe7\x18\x02p\x01H\x03R\acontact\x88\x01\x01\x12(\n" +
-	"\tterms_url\x18\x05 \x01(\tB\x06\x8a\xe7\x18\x02p\x01H\x04R\btermsUrl\x88\x01\x01B\a\n" +
+	"\tterms_url\x18\x05 \x01(\tB\x06\x8a\xe7\x18\x02p\x01H\x04R\btermsUrl\x88\x01\x01\x126\n" +
+	"\x10sharp_thumbnails\x18\x06 \x01(\bB\x06\x8a\xe7\x18\x02p\x01H\x05R\x0fsharpThumbnails\x88\x01\x01B\a\n" +
 	"\x05_nameB\t\n" +
 	"\a_accentB\b\n" +
 	"\x06_aboutB\n" +
 	"\n" +
 	"\b_contactB\f\n" +
 	"\n" +
-	"_terms_url\"\xa6\x01\n" +
+	"_terms_urlB\x13\n" +
+	"\x11_sharp_thumbnails\"\xa6\x01\n" +
 	"\fOfferChanges\x12 \n" +
 	"\x03url\x18\x01 \x01(\tB\t\x8a\xe7\x18\x05@\xd0\x0fp\x01H\x00R\x03url\x88\x01\x01\x12$\n" +
 	"\x05words\x18\x02 \x01(\tB\t\x8a\xe7\x18\x05@\xc8\x01p\x01H\x01R\x05words\x88\x01\x01\x12<\n" +

@@ -38,6 +38,9 @@ function Brand({ site, changed }: { site: Site; changed: (site: Site) => void })
   const accent = useText('accent');
   const contact = useText('contact');
   const terms = useText('terms_url');
+  const sharp = useAutosave(site.sharp_thumbnails ?? false, (sharp_thumbnails) =>
+    changes.store(() => call<Site>('PATCH', '/v1/site', { sharp_thumbnails }).then(changed)),
+  );
   const setLogo = (file?: File): void =>
     void changes.act(async () => {
       await (file ? call('PUT', '/v1/site/logo', await fitLogo(file)) : call('DELETE', '/v1/site/logo'));
@@ -76,6 +79,7 @@ function Brand({ site, changed }: { site: Site; changed: (site: Site) => void })
           <Field id="terms" label={t('Terms')} draft={terms} note={t('The address of a page with your terms.')}>
             <input id="terms" inputMode="url" spellcheck={false} {...field(terms)} />
           </Field>
+          <SharpThumbnails draft={sharp} />
         </div>
         <aside class="stack">
           <section class="panel" aria-busy={changes.busy}>
@@ -133,6 +137,29 @@ function Field({ id, label, note, draft, children }: FieldProps): JSX.Element {
       <label for={id}>{label}</label>
       {children}
       {note && <p class="note">{note}</p>}
+      <NotSaved draft={draft} />
+    </div>
+  );
+}
+
+function SharpThumbnails({ draft }: { draft: Draft<boolean> }): JSX.Element {
+  const save = (isOn: boolean): void => {
+    draft.set(isOn);
+    draft.onBlur(); // a click needs no pause for more typing
+  };
+  return (
+    <div>
+      <label class="choice">
+        <input type="checkbox" checked={draft.value} onChange={(e) => save(e.currentTarget.checked)} />
+        <span>
+          <b>{t('Show sharp thumbnails to everybody')}</b>
+          <br />
+          <span class="note">
+            {t('Anybody can then see and keep one frame of each locked video, also in link previews.')}{' '}
+            {t('Otherwise it is blurred for those who cannot watch. Thumbnails that you chose are always sharp.')}
+          </span>
+        </span>
+      </label>
       <NotSaved draft={draft} />
     </div>
   );
