@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/edge/overload"
+	"github.com/streamgate/streamgate/edge/pages/pitch"
 	"github.com/streamgate/streamgate/edge/pages/watchpage"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/net/fairshare"
@@ -32,17 +33,21 @@ func (s *Server) pageEdges(r *http.Request) []string {
 	return edges
 }
 
+// previewContext limits how long a page waits for what its script fetches anyway. Only browsers send the header.
+func previewContext(r *http.Request, forPeople time.Duration) (context.Context, context.CancelFunc) {
+	if r.Header.Get("Sec-Fetch-Dest") == "document" {
+		return context.WithTimeout(r.Context(), forPeople)
+	}
+	return context.WithTimeout(r.Context(), previewForBots)
+}
+
 // preview returns what a link to the watch page shows, nil if the video's facts are not here in time.
 func (s *Server) preview(r *http.Request) *watchpage.Preview {
 	if model.VideoID(r.PathValue("video")).IsPreview() || s.limits.Enter(overload.VideoRequest, fairshare.Client(r.RemoteAddr)) != nil {
 		return nil
 	}
 	defer s.limits.Leave(overload.VideoRequest)
-	patience := previewForBots
-	if r.Header.Get("Sec-Fetch-Dest") == "document" {
-		patience = previewForPeople
-	}
-	ctx, cancel := context.WithTimeout(r.Context(), patience)
+	ctx, cancel := previewContext(r, previewForPeople)
 	defer cancel()
 	v, err := s.publicVideo(ctx, model.VideoID(r.PathValue("video")))
 	if err != nil {
@@ -55,7 +60,14 @@ func (s *Server) preview(r *http.Request) *watchpage.Preview {
 	if s.publicPoster(v) != nil {
 		p.Poster = base + "/v1/videos/" + url.PathEscape(string(v.ID)) + "/poster.jpg"
 	}
-	p.Rule = s.audienceOf(r, v.Gate)
+
+	prices := s.pricesOf(v.Gate, v.Offer)
+	if price, isSold := pitch.ByCard(prices); isSold {
+		p.Rule = pitch.Summary(localeOf(r), 1, prices, v.Description)
+		p.Amount, p.Currency = price.Amount, price.Currency
+	} else {
+		p.Rule = s.audienceOf(r, v.Gate)
+	}
 	if v.Upcoming != nil {
 		p.Rule = languageOf(r).Announcement(v.Upcoming.At, p.Rule)
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/internal/model/locale"
 )
 
 // namesTimeout bounds how long a request waits for names and sales, if it asks to.
@@ -81,6 +82,8 @@ func (s *Server) awaitNames(r *http.Request) {
 func languageOf(r *http.Request) gateinfo.Language {
 	return gateinfo.LanguageOf(r.Header.Get("Accept-Language"))
 }
+
+func localeOf(r *http.Request) locale.Language { return locale.Language(languageOf(r)) }
 
 // audienceOf says who may watch, for link previews, in the reader's language. It is empty for a public video. Programs
 // keep a preview for days, so they wait for missing names. Browsers do not: the page's script gets them.

@@ -89,7 +89,7 @@ func start(t testing.TB, configure ...func(*server.Config)) *harness {
 		Words: gate.Describe, Ready: h.Ready, Siblings: &h.others, Drain: &h.drain, Load: &h.load, Home: h.home, Directory: directory{h},
 		Page:    fstest.MapFS{"index.html": {Data: []byte("<html><title>StreamGate</title>")}, "assets/a.js": {Data: []byte("x")}, "embed.js": {Data: []byte("e")}, "frame.html": {Data: []byte("<html>")}, "home.html": {Data: []byte(homeHTML)}},
 		Metrics: server.NewMetrics(h.reg), Log: zap.New(h.log), Refusals: h, Claims: h, Waiting: h.waiting, Previews: grants{}, Standing: h.standing,
-		Thumbnails:         thumbnail.NewDecisions(admitOnlyViewer),
+		Thumbnails: thumbnail.NewDecisions(admitOnlyViewer), Promotions: promotions{},
 		ReadyWithoutChains: h.readyWithoutChains, Warnings: h.warnings})
 	if err != nil {
 		t.Fatal(err)

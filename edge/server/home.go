@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"time"
 
+	"github.com/streamgate/streamgate/edge/pages/watchpage"
 	"github.com/streamgate/streamgate/edge/reply"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
@@ -36,7 +37,35 @@ func (s *Server) homePage(w http.ResponseWriter, r *http.Request) error {
 	if s.Home == nil {
 		return noHome()
 	}
-	return s.page.Load().Home(w, r, s.pageEdges(r), s.pageURL(r))
+	return s.page.Load().Home(w, r, s.pageEdges(r), s.pageURL(r), s.homeLinks(r))
+}
+
+// maxHomeLinks keeps the home page small. Browsers get the links too, and do not show them.
+const maxHomeLinks = 30
+
+// homeLinks returns the newest listed series and videos, for readers that run no script. Browsers get them only if
+// the list is in memory.
+func (s *Server) homeLinks(r *http.Request) (links []watchpage.Link) {
+	ctx, cancel := previewContext(r, 0)
+	defer cancel()
+	all, err := s.Home.Videos(ctx)
+	if err != nil {
+		return nil
+	}
+
+	var series, videos []watchpage.Link
+	isLinked := map[model.SeriesID]bool{}
+	for _, v := range all {
+		switch {
+		case v.Series == nil || v.Series.ID == "":
+			videos = append(videos, watchpage.Link{Title: v.Title, Path: "/watch/" + string(v.ID)})
+		case !isLinked[v.Series.ID]:
+			isLinked[v.Series.ID] = true
+			series = append(series, watchpage.Link{Title: v.Series.Title, Path: "/series/" + string(v.Series.ID)})
+		}
+	}
+	links = append(series, videos...)
+	return links[:min(len(links), maxHomeLinks)]
 }
 
 // listedVideos answers GET /v1/videos with a page of the videos that creators list, newest first.

@@ -2,9 +2,11 @@ package server
 
 import (
 	"cmp"
+	"encoding/json"
 	"slices"
 
 	"github.com/streamgate/streamgate/edge/pages/gateinfo"
+	"github.com/streamgate/streamgate/edge/pages/pitch"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/plans"
 )
@@ -68,6 +70,20 @@ func (s *Server) describeOffer(g model.Gate, v *model.PublicVideo) *offerFacts {
 		}
 	}
 	return out
+}
+
+// pricesOf returns the prices of a gate for link previews. Like plansOf, it never waits for a chain.
+func (s *Server) pricesOf(rule json.RawMessage, offer *model.Offer) []pitch.Price {
+	if offer == nil {
+		return nil
+	}
+	g, err := s.Gate(rule)
+	if err != nil || g.Public {
+		return nil
+	}
+
+	list, _ := s.plansOf(*offer, g, nil)
+	return pitch.Prices(list.Plans)
 }
 
 // plansOf resolves an offer from memory, and with the sales that were just read for a wallet. It never waits.

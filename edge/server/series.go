@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/edge/pages/home"
+	"github.com/streamgate/streamgate/edge/pages/pitch"
 	"github.com/streamgate/streamgate/edge/pages/watchpage"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
@@ -193,23 +194,38 @@ func (s *Server) seriesPage(w http.ResponseWriter, r *http.Request) error {
 		w.Header().Set("X-Robots-Tag", "noindex")
 		return s.page.Load().Series(w, r, s.pageEdges(r), watchpage.SeriesPage{Title: "…"})
 	}
-	base := s.pageURL(r)
-	page := watchpage.SeriesPage{Title: one.Title, Description: one.Description, URL: base + "/series/" + string(id)}
-	page.Logo = s.page.Load().Picture(base)
-	page.OEmbed = s.baseURL(r) + "/oembed?format=json&url=" + url.QueryEscape(page.URL)
-	if n := len(one.Episodes); page.Description == "" && n > 1 {
-		page.Description = fmt.Sprintf("A series of %d episodes.", n)
+
+	page := watchpage.SeriesPage{Title: one.Title, Description: one.Description, Language: localeOf(r),
+		Base: s.pageURL(r), Path: "/series/" + string(id), Prices: s.pricesOfSeries(r, id)}
+	page.Logo = s.page.Load().Picture(page.Base)
+	page.OEmbed = s.baseURL(r) + "/oembed?format=json&url=" + url.QueryEscape(page.Base+page.Path)
+	if coverOf(one).Video != "" {
+		page.Cover = coverPath(id)
 	}
 	for _, e := range one.Episodes {
-		page.Episodes = append(page.Episodes, watchpage.EpisodeLink{Title: e.Title, Path: fmt.Sprintf("/watch/%s?series=%s", e.ID, id)})
-		if page.Poster == "" && e.HasPoster {
-			page.Poster = base + posterPath(e.ID)
-		}
+		path := fmt.Sprintf("/watch/%s?series=%s", e.ID, id)
+		page.Episodes = append(page.Episodes, watchpage.Link{Title: e.Title, Path: path})
 	}
+
 	if one.Visibility != model.SeriesPublic { // unlisted videos may join it at any time
 		w.Header().Set("X-Robots-Tag", "noindex, nofollow")
 	}
 	return s.page.Load().Series(w, r, s.pageEdges(r), page)
+}
+
+// pricesOfSeries returns none if they are not here in time.
+func (s *Server) pricesOfSeries(r *http.Request, id model.SeriesID) []pitch.Price {
+	if s.Promotions == nil {
+		return nil
+	}
+	ctx, cancel := previewContext(r, previewForPeople)
+	defer cancel()
+
+	sold := s.Promotions.On(ctx, model.PromotedOn{Series: id})
+	if len(sold) == 0 {
+		return nil
+	}
+	return s.pricesOf(sold[0].Gate, &sold[0].Offer)
 }
 
 // gateOf describes a gate for a list. It returns nil if there is none, or if it is of a later release.

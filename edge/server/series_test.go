@@ -12,7 +12,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-const homeHTML = `<html><title>StreamGate</title><body data-state="loading"><a class="name" href="/">StreamGate</a><h1 id="heading">…</h1><div id="lists"></div>`
+const homeHTML = `<html lang="en"><title>StreamGate</title><body data-state="loading"><a class="name" href="/">StreamGate</a><h1 id="heading">…</h1><div id="lists"></div>`
 
 // directory has a series for each visibility, named after it. Each has the announced videos SERIES1 (listed), SERIES2
 // (unlisted) and SERIES3 (listed).
@@ -31,8 +31,9 @@ func (d directory) Series(_ context.Context, id model.SeriesID) (*model.PublicSe
 		return s, nil
 	}
 	if id == "course" {
-		return &model.PublicSeries{ID: id, Title: "Course", Visibility: model.SeriesPublic,
-			Cover: model.Cover{Video: "link1"}, Gates: []json.RawMessage{[]byte(model.PublicGate)},
+		return &model.PublicSeries{ID: id, Title: hostile, Description: hostile + "\n\nTools",
+			Visibility: model.SeriesPublic,
+			Cover:      model.Cover{Video: "link1"}, Gates: []json.RawMessage{[]byte(model.PublicGate)},
 			Episodes: []model.Episode{
 				{ID: "course1", Upcoming: premiere()},
 				{ID: "course2", Gate: -1, HasPoster: true, Blurred: true, Summary: "Ribs", HasCaptions: true},
@@ -79,7 +80,7 @@ func TestSeriesAndAnnouncedVideos(t *testing.T) {
 	}
 
 	t.Run("the page has the episodes in order, as text", func(t *testing.T) {
-		want(t, "/series/link", 200, []string{`og:title" content="&lt;b&gt;&#34;Boats&#34;"`, "/v1/videos/link1/poster.jpg", "&lt;i&gt;1", "&lt;i&gt;2", "&lt;i&gt;3"})
+		want(t, "/series/link", 200, []string{`og:title" content="&lt;b&gt;&#34;Boats&#34;"`, "/v1/series/link/cover.jpg", "&lt;i&gt;1", "&lt;i&gt;2", "&lt;i&gt;3"})
 		body := want(t, "/v1/series/link", 200, []string{`"link1"`, `"upcoming":true,"publish_at":"2099-12-28T18:00:00Z"`, `"link2"`, `"link3"`})
 		if strings.Contains(strings.ToLower(body), viewer.String()[2:]) {
 			t.Errorf("a listed wallet is public: %s", body)

@@ -74,7 +74,7 @@ func TestAStorefrontComesBeforeTheSettings(t *testing.T) {
 	}
 	home := func(s *Site) string {
 		w := httptest.NewRecorder()
-		if err := s.Home(w, httptest.NewRequest("GET", "/", nil), nil, "https://edge.example"); err != nil {
+		if err := s.Home(w, httptest.NewRequest("GET", "/", nil), nil, "https://edge.example", nil); err != nil {
 			t.Fatal(err)
 		}
 		return w.Body.String()

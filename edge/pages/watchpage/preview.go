@@ -19,11 +19,13 @@ const maxPreviews = 512
 // page escapes them.
 type Preview struct {
 	Title  string
-	Rule   string // who may watch, empty for a public video
+	Rule   string // who may watch, or the price by card and the description; empty for a public video
 	URL    string // of the watch page
 	Poster string // URL, empty if there is none
 	Logo   string // URL, in place of a poster
 	OEmbed string // URL of the player for other sites, as oEmbed describes it
+	// Amount and Currency are empty unless it is sold by card.
+	Amount, Currency string
 }
 
 // previews makes the watch pages of videos. Safe for concurrent use.
@@ -71,6 +73,8 @@ func (v Preview) head(service string) string {
 	meta("og:description", v.Rule)
 	meta("og:url", v.URL)
 	meta("og:image", cmp.Or(v.Poster, v.Logo))
+	meta("product:price:amount", v.Amount)
+	meta("product:price:currency", v.Currency)
 	card := "summary"
 	if v.Poster != "" {
 		card = "summary_large_image"

@@ -2,8 +2,6 @@ package watchpage
 
 import (
 	"bytes"
-	"cmp"
-	"fmt"
 	"html"
 	"net/http"
 	"strings"
@@ -15,29 +13,25 @@ import (
 // The page of a series and the page for unknown paths are the home page with other contents. The build must leave
 // these parts of it as they are.
 const (
+	htmlTag    = `<html lang="en">`
 	bodyTag    = `<body data-state="loading">`
 	headingTag = `<h1 id="heading">…</h1>`
 	listsTag   = `<div id="lists"></div>`
 )
-
-// SeriesPage is what the page of a series shows before its script runs, and in link previews. All texts are plain.
-type SeriesPage struct {
-	Title, Description string
-	URL                string
-	Poster             string // URL, empty if there is none
-	Logo               string // URL, in place of a poster
-	OEmbed             string // URL, empty if there is none
-	Episodes           []EpisodeLink
-}
-
-// EpisodeLink leads to an episode.
-type EpisodeLink struct{ Title, Path string }
 
 // variant returns the home page with another heading, and tells its script which page it is.
 func (s *Site) variant(name, heading string) []byte {
 	b := brand.InlineScript.ReplaceAll(s.home.Plain, nil) // it requests the home page's list
 	b = bytes.Replace(b, []byte(bodyTag), []byte(`<body data-state="loading" data-page="`+name+`">`), 1)
 	return bytes.Replace(b, []byte(headingTag), []byte(`<h1 id="heading">`+html.EscapeString(heading)+`</h1>`), 1)
+}
+
+// withoutScript adds the HTML for readers that run no script.
+func withoutScript(page []byte, content string) []byte {
+	if content == "" {
+		return page
+	}
+	return bytes.Replace(page, []byte(listsTag), []byte(`<div id="lists"><noscript>`+content+`</noscript></div>`), 1)
 }
 
 // maxVariantBytes limits the variants of the home page in memory, of some 10 KB each.
@@ -56,39 +50,18 @@ func (s *Site) Series(w http.ResponseWriter, r *http.Request, edges []string, se
 	if p.File == nil {
 		return p.send(w, r, edges)
 	}
-	var list strings.Builder
-	for _, e := range series.Episodes {
-		fmt.Fprintf(&list, `<li><a href="%s">%s</a></li>`, html.EscapeString(e.Path), html.EscapeString(e.Title))
+
+	b := withoutScript(s.variant("series", series.Title), series.body())
+	if series.Language != "" {
+		b = bytes.Replace(b, []byte(htmlTag), []byte(`<html lang="`+string(series.Language)+`">`), 1)
+		w.Header().Add("Vary", "Accept-Language")
 	}
-	b := bytes.Replace(s.variant("series", series.Title), []byte(listsTag), []byte(`<div id="lists"><noscript><ol>`+list.String()+`</ol></noscript></div>`), 1)
 	before, rest, _ := bytes.Cut(b, []byte("<title>"))
 	if service, after, found := bytes.Cut(rest, []byte("</title>")); found {
 		b = bytes.Join([][]byte{before, []byte(series.head(string(service))), after}, nil)
 	}
 	p.File = s.compressed(b)
 	return p.send(w, r, edges)
-}
-
-// head returns the title and the tags that link previews read. service is the name in the page's title, as HTML.
-func (p SeriesPage) head(service string) string {
-	var b strings.Builder
-	fmt.Fprintf(&b, `<title>%s · %s</title><meta property="og:site_name" content="%[2]s">`, html.EscapeString(p.Title), service)
-	card := "summary"
-	if p.Poster != "" {
-		card = "summary_large_image"
-	}
-	for _, tag := range [][2]string{
-		{`property="og:type"`, "video.tv_show"}, {`property="og:title"`, p.Title}, {`property="og:description"`, p.Description}, {`property="og:url"`, p.URL},
-		{`property="og:image"`, cmp.Or(p.Poster, p.Logo)}, {`name="twitter:card"`, card}, {`name="description"`, p.Description},
-	} {
-		if tag[1] != "" {
-			fmt.Fprintf(&b, `<meta %s content="%s">`, tag[0], html.EscapeString(tag[1]))
-		}
-	}
-	if p.OEmbed != "" {
-		fmt.Fprintf(&b, `<link rel="alternate" type="application/json+oembed" href="%s">`, html.EscapeString(p.OEmbed))
-	}
-	return b.String()
 }
 
 // NotFound sends the page for a path that leads nowhere, and reports whether it was built. Any site may frame it, because

@@ -117,12 +117,13 @@ func (s *Site) Page(w http.ResponseWriter, r *http.Request, edges []string, prev
 	return p.send(w, r, edges)
 }
 
-// Home sends the home page. Base is the URL of the edge, for link previews.
-func (s *Site) Home(w http.ResponseWriter, r *http.Request, edges []string, base string) error {
+// Home sends the home page. Base is the URL of the edge, for link previews. Links are for readers that run no script.
+func (s *Site) Home(w http.ResponseWriter, r *http.Request, edges []string, base string, links []Link) error {
 	p := s.home
 	if p.File != nil {
 		tags := s.brand.Preview(s.brand.About, s.Picture(base))
-		p.File = s.compressed(bytes.Replace(p.Plain, []byte("</head>"), []byte(tags+"</head>"), 1))
+		b := bytes.Replace(p.Plain, []byte("</head>"), []byte(tags+"</head>"), 1)
+		p.File = s.compressed(withoutScript(b, listOf("ul", links)))
 	}
 	return p.send(w, r, edges)
 }

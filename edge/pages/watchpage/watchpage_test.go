@@ -108,7 +108,7 @@ func TestOnlyWithAProjectMayPagesReachTheRelay(t *testing.T) {
 		pages := map[string]func(http.ResponseWriter, *http.Request) error{
 			"watch":   func(w http.ResponseWriter, r *http.Request) error { return s.Page(w, r, nil, nil) },
 			"preview": func(w http.ResponseWriter, r *http.Request) error { return s.Page(w, r, nil, &Preview{Title: "a"}) },
-			"home":    func(w http.ResponseWriter, r *http.Request) error { return s.Home(w, r, nil, "") },
+			"home":    func(w http.ResponseWriter, r *http.Request) error { return s.Home(w, r, nil, "", nil) },
 			"sign-in": func(w http.ResponseWriter, r *http.Request) error { return s.SignInWindow(w, r, nil) },
 			"frame":   func(w http.ResponseWriter, r *http.Request) error { return s.Frame(w, r, nil, nil) }, // signs in with the window
 			"link":    s.Link,
