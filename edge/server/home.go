@@ -26,6 +26,7 @@ type listedFacts struct {
 	CreatedAt time.Time          `json:"created_at"`
 	Gate      gateInList         `json:"gate"`
 	Series    *model.SeriesPlace `json:"series,omitempty"`
+	model.Audience
 }
 
 func noHome() error {
@@ -107,7 +108,7 @@ func (s *Server) listedVideos(w http.ResponseWriter, r *http.Request) error {
 			continue // of a later release
 		}
 		one := listedFacts{ID: v.ID, Title: v.Title, Duration: v.Duration.Seconds(), CreatedAt: v.CreatedAt.UTC(),
-			Gate: s.listedGate(g), Series: v.Series}
+			Gate: s.listedGate(g), Series: v.Series, Audience: v.Audience}
 		if v.Poster != nil {
 			one.Poster, one.Blurred = posterPath(v.ID), v.Blurred
 		}

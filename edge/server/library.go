@@ -41,6 +41,7 @@ type courseFacts struct {
 	Title   string         `json:"title"`
 	Series  model.SeriesID `json:"series,omitempty"`
 	InOrder bool           `json:"in_order,omitempty"`
+	ByCard  bool           `json:"by_card,omitempty"`
 	Videos  []episodeFacts `json:"videos"`
 }
 
@@ -70,7 +71,7 @@ func (s *Server) library(w http.ResponseWriter, r *http.Request) error {
 		More      bool            `json:"more,omitempty"`
 	}{s.heldPasses(r, lib.Passes, viewer.Wallet), make([]courseFacts, len(lib.Courses)), positions, lib.Partial, lib.More}
 	for i, c := range lib.Courses {
-		out.Courses[i] = courseFacts{Title: c.Title, Series: c.Series, InOrder: c.InOrder}
+		out.Courses[i] = courseFacts{Title: c.Title, Series: c.Series, InOrder: c.InOrder, ByCard: c.ByCard}
 		for _, e := range c.Episodes {
 			out.Courses[i].Videos = append(out.Courses[i].Videos, episodeOf(e))
 		}

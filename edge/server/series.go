@@ -101,7 +101,8 @@ func (s *Server) series(w http.ResponseWriter, r *http.Request) error {
 		Count  int            `json:"count"`
 		Next   string         `json:"next_page_token,omitempty"`
 		More   bool           `json:"more,omitempty"`
-	}{one.ID, one.Title, one.Description, one.Trailer, coverFacts{}, videos, len(one.Episodes), next, one.More}
+		ByCard bool           `json:"by_card,omitempty"`
+	}{one.ID, one.Title, one.Description, one.Trailer, coverFacts{}, videos, len(one.Episodes), next, one.More, one.ByCard}
 	if cover := coverOf(one); cover.Video != "" {
 		out.coverFacts = coverFacts{coverPath(one.ID), cover.Blurred}
 	}
@@ -153,9 +154,12 @@ func (s *Server) seriesOfVideo(w http.ResponseWriter, r *http.Request) error {
 		// Nearby begins with the episode at the position From.
 		Nearby []episodeFacts `json:"nearby"`
 		From   int            `json:"nearby_from"`
+		ByCard bool           `json:"by_card,omitempty"`
 		// FirstFree is the first episode that anybody can watch now.
 		FirstFree episodePlace `json:"first_free,omitzero"`
 	}{ID: seen.ID, Title: seen.Title, Count: len(seen.Episodes), Position: 1 + slices.IndexFunc(seen.Episodes, func(e model.Episode) bool { return e.ID == v.ID })}
+
+	out.ByCard = seen.ByCard
 
 	isFree := map[int]bool{} // by gate
 	for i, raw := range seen.Gates {

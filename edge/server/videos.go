@@ -26,6 +26,7 @@ type videoFacts struct {
 	Sprites          *spriteFacts     `json:"sprites,omitempty"` // preview pictures
 	Gate             gateFacts        `json:"gate"`
 	Offer            *offerFacts      `json:"offer,omitempty"`
+	ForWallets       bool             `json:"for_wallets,omitempty"`
 	Passkeys         string           `json:"passkey_domain,omitempty"`
 	RecoveryURL      string           `json:"recovery_url,omitempty"`
 	AccountPage      string           `json:"account_page,omitempty"`
@@ -62,7 +63,7 @@ func (s *Server) factsOf(ctx context.Context, v *model.PublicVideo) videoFacts {
 		ID: v.ID, Title: v.Title, PublicDetails: v.PublicDetails, InSeries: v.Series != "", Renditions: []renditionFacts{},
 		Live: v.Manifest.Live || v.Upcoming != nil && v.Upcoming.Live, Passkeys: v.PasskeyDomain,
 		RecoveryURL: v.RecoveryPage, AccountPage: v.AccountPage, SiteMoved: v.SiteMoved, Traced: v.Manifest.Traced,
-		Rehearsal: v.Manifest.Video.IsRehearsal(), TrailerIsOpening: v.TrailerIsOpening,
+		Rehearsal: v.Manifest.Video.IsRehearsal(), TrailerIsOpening: v.TrailerIsOpening, ForWallets: v.ForWallets,
 	}
 	if out.Trailer == "" {
 		out.Trailer = s.trailerOfSeries(ctx, v)

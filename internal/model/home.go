@@ -15,6 +15,7 @@ type ListedVideo struct {
 	Poster    *Blob     `json:"poster,omitempty"`
 	Blurred   bool      `json:"blurred,omitempty"` // Poster is
 	CreatedAt time.Time `json:"created_at"`
+	Audience
 	// Series is nil if the video names none.
 	Series *SeriesPlace `json:"series,omitempty"`
 }

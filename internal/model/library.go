@@ -53,7 +53,8 @@ type CoursePlace struct {
 	Linked bool `json:"linked,omitempty"`
 	// Title is empty if its videos do not name the series.
 	Title    string `json:"title,omitempty"`
-	Position int    `json:"position"` // from 1
+	Position int    `json:"position"`          // from 1
+	ByCard   bool   `json:"by_card,omitempty"` // as in PublicSeries
 }
 
 // Library is what a wallet has of the managed passes.
@@ -78,5 +79,6 @@ type Course struct {
 	Title    string   // of the series, or else of the pass
 	Series   SeriesID // empty unless one of the videos leads to its page
 	InOrder  bool     // it is a series
+	ByCard   bool     // as in PublicSeries
 	Episodes []Episode
 }

@@ -46,12 +46,22 @@ type OfferPlan struct {
 	Words    string   `json:"words,omitempty"` // the creator's
 	// VideoCount is how many published or announced videos it opens by itself; 0 if that is unknown.
 	VideoCount int `json:"video_count,omitempty"`
+	// MoreVideos is how many of those are besides the video and its series.
+	MoreVideos int `json:"more_videos,omitempty"`
+	// OpensSeries is true if it is known to open every episode of the video's series.
+	OpensSeries bool `json:"opens_series,omitempty"`
 	// Sufficient is true if it is known to open the video by itself.
 	Sufficient bool `json:"sufficient"`
 }
 
 // PassRef returns the plan's pass with its chain.
 func (p OfferPlan) PassRef() TokenRef { return TokenRef{Chain: p.Chain, Contract: p.Pass} }
+
+// Audience decides how pages speak of a video. Release 0.5 sends none.
+type Audience struct {
+	ByCard     bool `json:"by_card,omitempty"`     // it has a price by card
+	ForWallets bool `json:"for_wallets,omitempty"` // its gate names another's token beside a managed pass
+}
 
 // SaleRef names a contract that sells passes (PassSale or TokenSale in contracts/src).
 type SaleRef struct {

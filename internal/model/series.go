@@ -62,6 +62,8 @@ type PublicSeries struct {
 	Trailer     VideoID          `json:"trailer,omitempty"`
 	// Cover is zero if no video has a poster. Release 0.5 sends none.
 	Cover Cover `json:"cover,omitzero"`
+	// ByCard is true if an episode is sold by card, which makes it a course.
+	ByCard bool `json:"by_card,omitempty"`
 	// Episodes are the published and the announced videos, in order.
 	Episodes []Episode `json:"episodes"`
 	// Gates are the gates of the episodes, each once.

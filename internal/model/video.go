@@ -129,6 +129,8 @@ type PublicVideo struct {
 	// Offer tells refused viewers where they get a pass.
 	Offer *Offer `json:"offer,omitempty"`
 	Passkeys
+	// ForWallets is as in Audience.
+	ForWallets bool `json:"for_wallets,omitempty"`
 	// Series is not for viewers: see SeriesVisibility.
 	Series SeriesID `json:"series,omitempty"`
 	// Upcoming is set, instead of Manifest, in the announcement of a video.

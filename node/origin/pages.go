@@ -12,7 +12,7 @@ import (
 // pages implements origin/api/edgeapi.Listing and Pages: it joins what the catalog and the posters know.
 type pages struct{ *role }
 
-// Listed adds their series to the videos of the home page.
+// Listed adds their series and audience to the videos of the home page.
 func (p pages) Listed(ctx context.Context) ([]model.ListedVideo, error) {
 	all, err := p.posters.Listed(ctx)
 	if err != nil {
@@ -21,6 +21,7 @@ func (p pages) Listed(ctx context.Context) ([]model.ListedVideo, error) {
 	places, err := p.catalog.SeriesPlaces(ctx, all)
 	for i := range all {
 		all[i].Series = places[all[i].ID]
+		all[i].Audience = p.catalog.AudienceOf(all[i].ID)
 	}
 	return all, err
 }

@@ -43,6 +43,7 @@ func (c *Catalog) Announcement(ctx context.Context, id model.VideoID) (model.Pub
 	common, err := c.CommonSites(ctx, v.Creator)
 	out := v.Public()
 	out.Chapters = nil // they would reveal the content early
+	out.ForWallets = c.isForWallets(c.Parsed(v.Gate))
 	out.Offer, out.Passkeys = c.OfferOf(v), c.passkeys(v)
 	out.Sites, out.Series = site.Join(v.Sites, common), v.Series
 	out.Upcoming = &model.Upcoming{At: v.PublishAt, Live: v.Show.Open()}

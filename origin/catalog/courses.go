@@ -43,12 +43,14 @@ func (c *Catalog) InCourseOrder(ctx context.Context, videos []Gated) ([]Placed, 
 	out := make([]Placed, 0, len(videos))
 	for _, s := range series {
 		hasUnlisted := slices.ContainsFunc(members[s.ID], func(m member) bool { return m.shown && !m.listed })
+		isCourse := c.isCourse(s.ID)
 		for i, m := range members[s.ID] {
 			v, wanted := left[m.id]
 			if !wanted {
 				continue
 			}
 			place := model.CoursePlace{Series: s.ID, Linked: s.Visibility.LinksFrom(m.listed, hasUnlisted), Position: i + 1}
+			place.ByCard = isCourse
 			if s.Visibility.Named() {
 				place.Title = s.Title
 			}

@@ -100,7 +100,7 @@ func (x *index) put(key []byte, v indexed) {
 	}
 	defer x.enter(e)
 
-	if !e.sellsAs(v) {
+	if !e.sellsAs(v) || e.Series != v.Series {
 		x.stockChanges.Add(1)
 	}
 	if e.text != 0 && e.Title == v.Title && e.Description == v.Description {

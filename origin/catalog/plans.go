@@ -93,7 +93,7 @@ func (c *Catalog) offerOf(v Gated) *model.Offer {
 	for i, p := range list.plans {
 		if !p.Pass.IsZero() {
 			list.plans[i].Sufficient = plans.GoodsOf(p).Opens(list.gate)
-			list.plans[i].VideoCount = c.videoCount(plans.GoodsOf(p))
+			list.plans[i] = c.withReach(list.plans[i], v.Series)
 		}
 	}
 	offer := plans.Offer(list.plans)

@@ -100,6 +100,7 @@ func (c *Catalog) Facts(ctx context.Context, id model.VideoID) (model.PublicVide
 	}
 	out.Manifest, out.Previous, out.Earlier = v.Manifest, previous, earlier
 	out.Sites, out.Offer, out.Series = site.Join(v.Sites, common), c.OfferOf(v), v.Series
+	out.ForWallets = c.isForWallets(c.Parsed(v.Gate))
 	out.Passkeys, out.TrailerIsOpening = c.passkeys(v), c.hasOpening(v)
 	return out, nil
 }

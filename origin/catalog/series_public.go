@@ -30,6 +30,7 @@ func (c *Catalog) PublicSeries(ctx context.Context, id model.SeriesID) (model.Pu
 		videos = videos[:model.MaxEpisodes]
 	}
 
+	out.ByCard = c.isCourse(id)
 	gates := map[string]int{"": -1}
 	var sites siteUnion
 	for _, v := range videos {

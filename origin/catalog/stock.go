@@ -70,22 +70,32 @@ type use struct {
 	gates []json.RawMessage
 }
 
-// uses caches the uses of all tokens, until a gate or a stage changes.
+// uses caches the uses of all tokens, until a gate, a stage or a video's series changes.
 type uses struct {
-	mu      sync.Mutex // guards the rest
-	asOf    uint64     // index.stockChanges
-	byGoods map[plans.Goods]use
+	mu       sync.Mutex // guards the rest
+	asOf     uint64     // index.stockChanges
+	byGoods  map[plans.Goods]use
+	bySeries map[model.SeriesID][]episodeGate
 }
 
 func (c *Catalog) useOf(goods plans.Goods) use {
 	c.uses.mu.Lock()
 	defer c.uses.mu.Unlock()
 
-	changes := c.index.stockChanges.Load()
-	if c.uses.byGoods == nil || c.uses.asOf != changes {
-		c.uses.byGoods, c.uses.asOf = c.countUses(), changes
-	}
+	c.refreshUses()
 	return c.uses.byGoods[goods]
+}
+
+// refreshUses needs uses.mu.
+func (c *Catalog) refreshUses() {
+	changes := c.index.stockChanges.Load()
+	if c.uses.byGoods != nil && c.uses.asOf == changes {
+		return
+	}
+
+	c.uses.byGoods = c.countUses()
+	c.uses.bySeries = c.countGatesBySeries()
+	c.uses.asOf = changes
 }
 
 func (c *Catalog) countUses() map[plans.Goods]use {

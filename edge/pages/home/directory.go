@@ -65,5 +65,6 @@ func SeenFrom(s *model.PublicSeries, video model.VideoID, hasLink bool) *model.P
 		return s
 	}
 	isHidden := func(e model.Episode) bool { return !e.Listed && e.ID != video }
-	return &model.PublicSeries{Title: s.Title, Gates: s.Gates, Episodes: slices.DeleteFunc(slices.Clone(s.Episodes), isHidden)}
+	shown := slices.DeleteFunc(slices.Clone(s.Episodes), isHidden)
+	return &model.PublicSeries{Title: s.Title, ByCard: s.ByCard, Gates: s.Gates, Episodes: shown}
 }

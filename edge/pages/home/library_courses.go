@@ -51,7 +51,7 @@ func (g *grouping) courses() []model.Course {
 		// Two passes may open different parts of a series.
 		slices.SortStableFunc(one.videos, func(a, b model.PassVideo) int { return cmp.Compare(a.Course.Position, b.Course.Position) })
 		first := one.videos[0].Course
-		out[i] = model.Course{Title: cmp.Or(first.Title, one.passName), InOrder: first.Series != ""}
+		out[i] = model.Course{Title: cmp.Or(first.Title, one.passName), InOrder: first.Series != "", ByCard: first.ByCard}
 		for _, v := range one.videos {
 			out[i].Episodes = append(out[i].Episodes, v.Episode)
 			if v.Course.Linked {

@@ -6789,6 +6789,10 @@ export interface components {
             video_count?: number;
             /** @description Whether it is known to open this video by itself. */
             sufficient: boolean;
+            /** @description Whether it is known to open every episode of the video's series. */
+            opens_series?: boolean;
+            /** @description How many of its videos are besides this video and its series. */
+            more_videos?: number;
         };
         /** @description A contract that sells passes. */
         SaleRef: {

@@ -140,7 +140,11 @@ type OfferPlan struct {
 	// How many videos it opens by itself, if that is known.
 	VideoCount *int32 `protobuf:"varint,11,opt,name=video_count,json=videoCount,proto3,oneof" json:"video_count,omitempty"`
 	// Whether it is known to open this video by itself.
-	Sufficient    bool `protobuf:"varint,12,opt,name=sufficient,proto3" json:"sufficient,omitempty"`
+	Sufficient bool `protobuf:"varint,12,opt,name=sufficient,proto3" json:"sufficient,omitempty"`
+	// Whether it is known to open every episode of the video's series.
+	OpensSeries *bool `protobuf:"varint,13,opt,name=opens_series,json=opensSeries,proto3,oneof" json:"opens_series,omitempty"`
+	// How many of its videos are besides this video and its series.
+	MoreVideos    *int32 `protobuf:"varint,14,opt,name=more_videos,json=moreVideos,proto3,oneof" json:"more_videos,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -257,6 +261,20 @@ func (x *OfferPlan) GetSufficient() bool {
 		return x.Sufficient
 	}
 	return false
+}
+
+func (x *OfferPlan) GetOpensSeries() bool {
+	if x != nil && x.OpensSeries != nil {
+		return *x.OpensSeries
+	}
+	return false
+}
+
+func (x *OfferPlan) GetMoreVideos() int32 {
+	if x != nil && x.MoreVideos != nil {
+		return *x.MoreVideos
+	}
+	return 0
 }
 
 // A contract that sells passes.
@@ -1223,7 +1241,7 @@ const file_streamgate_api_v1_sale_proto_rawDesc = "" +
 	"\x05plans\x18\x06 \x03(\v2\x1c.streamgate.api.v1.OfferPlanB\n" +
 	"\xe2A\x01\x03\x8a\xe7\x18\x02h\x01R\x05plansB\x06\n" +
 	"\x04_urlB\b\n" +
-	"\x06_words\"\xe7\x03\n" +
+	"\x06_words\"\xd6\x04\n" +
 	"\tOfferPlan\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x19\n" +
 	"\x05chain\x18\x02 \x01(\x04H\x00R\x05chain\x88\x01\x01\x12&\n" +
@@ -1241,7 +1259,11 @@ const file_streamgate_api_v1_sale_proto_rawDesc = "" +
 	"videoCount\x88\x01\x01\x12\x1e\n" +
 	"\n" +
 	"sufficient\x18\f \x01(\bR\n" +
-	"sufficientB\b\n" +
+	"sufficient\x12&\n" +
+	"\fopens_series\x18\r \x01(\bH\n" +
+	"R\vopensSeries\x88\x01\x01\x12$\n" +
+	"\vmore_videos\x18\x0e \x01(\x05H\vR\n" +
+	"moreVideos\x88\x01\x01B\b\n" +
 	"\x06_chainB\a\n" +
 	"\x05_passB\f\n" +
 	"\n" +
@@ -1252,7 +1274,9 @@ const file_streamgate_api_v1_sale_proto_rawDesc = "" +
 	"\x0e_lasts_secondsB\x06\n" +
 	"\x04_urlB\b\n" +
 	"\x06_wordsB\x0e\n" +
-	"\f_video_count\"J\n" +
+	"\f_video_countB\x0f\n" +
+	"\r_opens_seriesB\x0e\n" +
+	"\f_more_videos\"J\n" +
 	"\aSaleRef\x12\x14\n" +
 	"\x05chain\x18\x01 \x01(\x04R\x05chain\x12)\n" +
 	"\bcontract\x18\x02 \x01(\tB\r\x8a\xe7\x18\t\n" +
