@@ -188,12 +188,12 @@ suites:
     run: cd web && npm test --silent
 
   - name: test-browser-risks
-    about: a purchase by card with its refund, and a show with a sale and faults, in Chromium
+    about: a course's storefront, a purchase by card with its refund, and a show with a sale and faults, in Chromium
     tier: test-all
     part_of: test-browser-untimed
     needs: &browser [setup, setup-web, setup-browser, build]
     machine: shared
-    each: echo live bycard showstart
+    each: echo live bycard showstart course
     run: MAIN=yes PICTURES=${PICTURES:-no} test/browser/run.sh $EACH.test.mjs
 
   - name: test-browser-main

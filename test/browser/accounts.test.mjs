@@ -67,10 +67,10 @@ after(async () => {
 
 step('without email sign-in, a buyer in an app pays for a link, and claims it in her browser', async () => {
   const app = await newDevice(inApp);
-  const offer = app.page.getByRole('link', { name: 'Buy for 9' }).first();
+  const offer = app.page.getByRole('link', { name: 'Buy for €9' }).first();
   await eventually('the edge has the offer', async () => {
     await app.page.goto(demo.play);
-    await app.page.locator('#overlay .button').first().waitFor();
+    await app.page.locator(':is(#overlay, #locked) .button').first().waitFor();
     return (await offer.count()) > 0;
   });
   buyPage = await offer.getAttribute('href');
@@ -150,7 +150,7 @@ step('a login that has ended at the edge is renewed without a press', async () =
 step('the link in the email continues in another browser, and a scanner does not use it up', async () => {
   const [tablet, scanner, mailApp] = [await newDevice(), await newDevice(onLaptop), await newDevice()];
   await tablet.page.goto(demo.play);
-  await tablet.page.locator('[data-action="email"]:visible').waitFor();
+  await tablet.press('Already bought it? Sign in');
   await inspect(tablet.page, 'accounts-locked');
   await tablet.press('Sign in with email');
   await tablet.page.getByLabel('Your email address').waitFor();
@@ -268,6 +268,7 @@ step('a claim link delivers to an account, and an address without a pass is told
   await app.reads('The pass is in your account');
 
   await laptop.page.goto(demo.play);
+  await laptop.press('Already bought it? Sign in');
   await laptop.press('Sign in with email');
   await signIn(laptop.page, typo);
   await laptop.page.locator('[data-action="email"]', { hasText: 'Use another email address' }).waitFor();

@@ -44,7 +44,7 @@ async function newPhone(options) {
   return phone;
 }
 
-/** Follows a link that opens a tab, in the tab that has the phone's passkeys. */
+/** Follows a link, even one that opens a tab, in the tab that has the phone's passkeys. */
 async function follow(phone, name, within = phone.page) {
   phone.presses++;
   await phone.page.goto(await within.getByRole('link', { name }).first().getAttribute('href'));
@@ -105,16 +105,16 @@ step('a stranger with a phone gets to the picture in five presses', async (t) =>
   ida = await newPhone();
   await eventually('the edge has the offer', async () => {
     await ida.page.goto(demo.play);
-    await ida.page.locator('#overlay .button').first().waitFor();
-    return (await ida.page.getByRole('link', { name: 'Buy for 9.50 EUR' }).count()) > 0;
+    await ida.page.locator(':is(#overlay, #locked) .button').first().waitFor();
+    return (await ida.page.getByRole('link', { name: 'Buy for €9.50' }).count()) > 0;
   });
   await inspect(ida.page, 'cards-watch');
-  await follow(ida, 'Buy for 9.50 EUR');
+  await follow(ida, 'Buy for €9.50');
   await ida.reads('This is a test');
   // She could also be a customer with a new phone, who must not pay again.
   assert.equal(await ida.page.getByRole('link', { name: 'Lost your link or passkey?' }).getAttribute('href'), '/recover');
   await inspect(ida.page, 'cards-buy');
-  await ida.press('Continue with a new passkey');
+  await ida.press('Continue to payment');
   await ida.reads('This is a stand-in for Stripe');
   await inspect(ida.page, 'cards-checkout');
   await pay(ida, 'ida@yard.example');
@@ -128,13 +128,13 @@ step('a stranger with a phone gets to the picture in five presses', async (t) =>
 step('a buyer who goes back, pays and closes the tab gets one pass and an email, and cannot pay again', async () => {
   const uwe = await newPhone();
   await uwe.page.goto(`${demo.edges[0]}/series/${demo.series}`);
-  await follow(uwe, 'Buy for 9.50 EUR');
+  await follow(uwe, 'Buy for €9.50');
   await uwe.reads('One payment');
   await uwe.page.goto(`${demo.edges[0]}/embed/${demo.video}`);
   await uwe.page.getByRole('button').first().click();
-  await follow(uwe, 'Buy for 9.50 EUR');
+  await follow(uwe, 'Buy for €9.50');
   const buyPage = uwe.page.url();
-  await uwe.press('Continue with a new passkey');
+  await uwe.press('Continue to payment');
   await uwe.reads('This is a stand-in for Stripe');
   await uwe.page.goBack();
   await uwe.press('Use the passkey that I have');
@@ -175,7 +175,7 @@ step('a paid order without a pass is a line in the studio, until it is tried aga
   const changeRole = (verb) => command(demo, ['contract', verb, course, 'minter', account, '--key-file', keyFile, '--rpc', demo.rpc]);
   const otto = await newPhone();
   await otto.page.goto((await shop.api('GET', `/v1/passes/${course}/offer`)).url);
-  await otto.press('Continue with a new passkey');
+  await otto.press('Continue to payment');
   await otto.reads('This is a stand-in for Stripe');
   changeRole('revoke-role');
   await pay(otto, 'otto@yard.example');
@@ -202,15 +202,15 @@ step('a member joins, and watches across a renewal', async () => {
   member = await newPhone();
   await eventually('the edge has the offer', async () => {
     await member.page.goto(demo.play);
-    await member.page.locator('#overlay .button').first().waitFor();
-    return (await member.page.getByRole('link', { name: 'Join for 9 EUR a month' }).count()) > 0;
+    await member.page.locator(':is(#overlay, #locked) .button').first().waitFor();
+    return (await member.page.getByRole('link', { name: 'Join for €9 a month' }).count()) > 0;
   });
-  await follow(member, 'Join for 9 EUR a month');
-  await member.reads('90 EUR a year');
+  await follow(member, 'Join for €9 a month');
+  await member.page.getByLabel(/Yearly.*€90/).waitFor();
   await inspect(member.page, 'members-buy');
-  await member.press('Continue with a new passkey');
+  await member.press('Continue to payment');
   await pay(member, 'nina@yard.example');
-  await member.reads('Your membership (9 EUR a month) renews on');
+  await member.reads('Your membership (€9 a month) renews on');
   await inspect(member.page, 'members-link');
   await member.watches();
 
@@ -254,7 +254,7 @@ step('while the key has expired, she is told not to pay again, and the owner wha
   for (let days = 0; days < 2; days++) await atStripe('Skip a day');
   await member.watch.awaitState('revoked');
   await member.page.reload();
-  await member.page.locator('#overlay').getByText('Do not pay again').waitFor();
+  await member.page.locator('#locked').getByText('Do not pay again').waitFor();
   await studio.goTo('Passes');
   await see('members are still charged');
   await studio.review('cards-problem');
@@ -266,7 +266,7 @@ step('while the key has expired, she is told not to pay again, and the owner wha
 
 step('she cancels from her library, runs out, and joins again with the same pass', async () => {
   await member.page.goto(demo.edges[0]);
-  await member.reads('Your membership (9 EUR a month) renews on');
+  await member.reads('Your membership (€9 a month) renews on');
   await inspect(member.page, 'members-library');
   await follow(member, 'Manage your membership');
   await member.page.getByLabel('Email').fill('nina@yard.example');
@@ -287,7 +287,7 @@ step('she cancels from her library, runs out, and joins again with the same pass
   await member.watch.awaitState('revoked');
   await member.reads('Your membership ended');
   await eventually('the origin knows', async () => (await cardOrders(club))[0].membership.state === 'ended');
-  await follow(member, 'Join for 9 EUR a month', member.page.locator('#overlay'));
+  await follow(member, 'Rejoin for €9 a month');
   await mainButton(member, 'Join again').waitFor();
   await inspect(member.page, 'members-rejoin');
   await member.press('Join again');
@@ -312,17 +312,17 @@ step('on another device, her link leads to the yearly plan, which ends the month
   assert.equal(new URL(tablet.page.url()).hash, '');
   await inspect(tablet.page, 'members-change');
 
-  await mainButton(tablet, 'Change to 90 EUR a year').click();
-  await tablet.page.getByRole('link', { name: 'Back' }).click();
-  await mainButton(tablet, 'Change to 90 EUR a year').click();
+  await mainButton(tablet, 'Change to €90 a year').click();
+  await tablet.page.getByRole('link', { name: 'Back', exact: true }).click();
+  await mainButton(tablet, 'Change to €90 a year').click();
   await pay(tablet, 'nina@yard.example');
-  await tablet.reads('Your membership (90 EUR a year) renews on');
+  await tablet.reads('Your membership (€90 a year) renews on');
   await eventually('the old plan ends', async () => (await cardOrders(club))[1].membership.state === 'ending');
 
   await follow(tablet, 'See all plans');
   await tablet.reads('a week before your current one ends');
   await member.page.goto(demo.edges[0]);
-  await member.reads('Your membership (90 EUR a year) renews on');
+  await member.reads('Your membership (€90 a year) renews on');
 });
 
 step('an owner stops her renewal, and she keeps the year', async () => {
@@ -345,7 +345,7 @@ step('a buyer who pays in two browsers is told, and the owner refunds one', asyn
     await phone.page.goto((await shop.api('GET', `/v1/passes/${course}/offer`)).url);
     await phone.page.getByText('Other ways to get it').click();
     await phone.page.getByRole('textbox').fill(`0x${'12'.repeat(20)}`);
-    await phone.page.getByRole('button', { name: 'Continue to payment' }).click();
+    await phone.page.getByRole('button', { name: 'Buy it for this wallet' }).click();
     await phone.reads('This is a stand-in for Stripe');
   }
   for (const phone of both) await pay(phone, 'twice@yard.example');

@@ -1,226 +1,217 @@
-// A teacher uploads a course, makes its trailer free and shows it on her site, by the studio's pages alone.
+// The storefront of a course, for each kind of visitor. test/release/setup/storefront.test.mjs has a real server.
 import assert from 'node:assert/strict';
-import { copyFile, rm } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
-import { after, test } from 'node:test';
-import { assertNoAxeFindings, assertNoSidewaysScrolling } from './accessible.mjs';
-import { openBrowser } from './chromium.mjs';
-import { openVisitor, pageOf, startSite } from './customersite.mjs';
+import { after, before } from 'node:test';
+import { actionsOn, strangerBuys } from './courseshop.mjs';
+import { closeAll, openPhone } from './customers.mjs';
 import { runningDemo } from './demo.mjs';
-import { snapshot } from './screenshots.mjs';
+import { command } from './edges.mjs';
+import { Inbox, signIn } from './inbox.mjs';
+import { day, eventually, inspect, phone, Shop } from './shop.mjs';
 import { story } from './story.mjs';
-import { makeFilm, StudioPage } from './studiopage.mjs';
+import { main } from './tiers.mjs';
 
 const demo = runningDemo();
 const step = story();
-const alice = demo.wallets.find((w) => w.name === 'alice');
-const titles = ['1 Trailer', '2 Breathing', '3 Standing', '10 Resting'];
-const [film, site, browser] = await Promise.all([
-  makeFilm('film', 3, '320x180'),
-  startSite(demo, { plain: true }),
-  openBrowser(demo),
-]);
-const studio = new StudioPage(browser.page, demo);
-const { page } = studio;
-const visitors = [];
-after(async () => {
-  site.stop();
-  await Promise.all([browser, ...visitors].map((b) => b.close()));
-  await rm(dirname(film), { recursive: true });
-});
+const shop = new Shop(demo);
+const [home] = demo.edges;
+const title = 'Boats & <b>oars</b>';
+const coursePage = `${home}/series/${demo.series}`;
+const [free, second, third] = demo.videos;
+const devices = [];
+const passes = {};
+let buyer;
+let member;
 
-const follow = (name) => page.getByRole('link', { name, exact: true }).click();
-const see = (text) => page.getByText(text).first().waitFor();
-const question = page.getByRole('alertdialog');
-const phone = { viewport: { width: 360, height: 740 }, isMobile: false };
-let series;
-let ids;
+const rule = (kind, contract) => ({ [kind]: { chain: demo.chain_id, contract } });
+const mainButtons = (page) => page.locator('.main:visible').allInnerTexts();
+const factsOf = (video) => shop.call('GET', `${home}/v1/videos/${video}`);
 
-const gates = () => Promise.all(ids.map(async (id) => (await studio.api('GET', `/v1/videos/${id}/gate`)).public === true));
-const showSeries = () => page.goto(`${demo.origin}/#/series/${series.id}`);
-
-async function orderOfTitles() {
-  ({ videos: ids = [] } = await studio.api('GET', `/v1/series/${series.id}`));
-  return Promise.all(ids.map(async (id) => (await studio.api('GET', `/v1/videos/${id}?fields=title`)).title));
+async function newDevice(context = {}) {
+  devices.push(await openPhone(demo, { context: { ...phone, ...context } }));
+  return devices.at(-1);
 }
 
-async function visit(body, options) {
-  const visitor = await openVisitor(demo, alice, options);
-  visitors.push(visitor);
-  await visitor.page.goto(pageOf(site, body));
-  return visitor;
+async function sell(name, lasts, ...prices) {
+  const pass = await shop.createPass(name, lasts);
+  command(demo, ['passes', 'email-login', pass, 'on']);
+  for (const price of prices) await shop.api('POST', `/v1/passes/${pass}/card_sales`, price);
+  return pass;
 }
 
-const awaitFrame = (where) =>
-  where.locator('#video').evaluate((v) => v.currentTime > 0 || new Promise((done) => v.requestVideoFrameCallback(done)));
-
-/** What WordPress makes of a pasted link: it keeps a few attributes of oEmbed's frame, and adds a sandbox. */
-async function inWordPress(link) {
-  const discovery = await (await page.request.get(link, { ignoreHTTPSErrors: true })).text();
-  const [, address] = /json\+oembed" href="([^"]+)"/.exec(discovery);
-  const answer = await page.request.get(`${address.replaceAll('&amp;', '&')}&maxwidth=340`, { ignoreHTTPSErrors: true });
-  const { html, width, height } = await answer.json();
-  const [, src] = /src="([^"]+)"/.exec(html);
-  const sandbox = 'class="wp-embedded-content" sandbox="allow-scripts" security="restricted"';
-  return `<iframe ${sandbox} title="Yoga" src="${src}#?secret=aB3dE5gH7j" width="${width}" height="${height}"></iframe>`;
-}
-
-step('files become episodes in the order of their names, however slow the first request is', async () => {
-  await studio.signIn();
-  const gate = { erc721: { chain: demo.chain_id, contract: demo.contract } };
-  series = await studio.api('POST', '/v1/series', { title: 'Yoga', gate });
-  await showSeries();
-  const files = titles.map((title) => join(dirname(film), `${title}.mp4`));
-  await Promise.all(files.map((file) => copyFile(film, file)));
-  const slowly = async (route) => {
-    await new Promise((done) => setTimeout(done, 500)); // later requests would overtake it
-    await route.continue();
-  };
-  await page.route('**/v1/uploads', slowly, { times: 1 });
-  await studio.upload(files.toReversed());
-  const rows = page.locator('.sheet .row');
-  await rows.nth(titles.length - 1).waitFor();
-  assert.deepEqual(await orderOfTitles(), titles);
-  for (const [i, title] of titles.entries()) await rows.nth(i).getByRole('link', { name: title }).waitFor();
-
-  await studio.press('Select all');
-  await studio.press('Publish');
-  await question.getByText('Publish 4 videos now?').waitFor();
-  await question.getByRole('button', { name: 'Publish' }).click();
-  await rows.filter({ hasText: 'Published' }).nth(titles.length - 1).waitFor({ timeout: 180_000 });
-});
-
-step('episodes are sorted by title', async () => {
-  await studio.api('PATCH', `/v1/series/${series.id}`, { videos: ids.toReversed() });
-  await follow('Edit details and order');
-  await studio.press('Sort by title');
-  await see('All changes saved');
-  assert.deepEqual(await orderOfTitles(), titles);
-  await studio.review('sort');
-});
-
-step('opening the trailer asks about the whole course, and offers only this video', async () => {
-  await page.goto(`${demo.origin}/#/video/${ids[0]}`);
-  await follow('Change');
-  await see('This is the rule of the series “Yoga”, which has 4 videos');
-  await studio.press('Open it to everybody');
-  await studio.press('Save');
-  await question.getByText('Open 4 videos to everybody?').waitFor();
-  await studio.review('open-series');
-  assert.deepEqual(await gates(), [false, false, false, false]);
-  await studio.press('Only this video');
-  await see('A free episode. The other videos of “Yoga” keep their rule.');
-  assert.deepEqual(await gates(), [true, false, false, false]);
-  await studio.review('free-episode');
-
-  await studio.press('Use the rule of the series');
-  await studio.press('Use the rule');
-  await studio.press('Make it a free episode');
-  assert.deepEqual(await gates(), [false, false, false, false]);
-  await studio.press('Make it free');
-  await see('A free episode.');
-});
-
-step('moving lessons into an open series asks, with their number', async () => {
-  await studio.api('POST', '/v1/series', { title: 'Tasters', gate: { public: true } });
-  await showSeries();
-  await studio.press('Select all');
-  await page.getByLabel('Add to series').selectOption('Tasters');
-  await question.getByText('Everybody will be able to watch 3 videos').waitFor();
-  await studio.press('Cancel');
-  await page.goto(`${demo.origin}/#/video/${ids[1]}`);
-  await page.getByLabel('Series', { exact: true }).selectOption('Tasters');
-  await question.getByText('Everybody will be able to watch 1 video').waitFor();
-  await studio.press('Cancel');
-  assert.deepEqual(await gates(), [true, false, false, false]);
-});
-
-const codes = {};
-
-step('a site is allowed once, on the page of the series', async () => {
-  await showSeries();
-  await page.getByText('For your own site').click();
-  await page.getByLabel('Your site’s address').fill(site.url);
-  await studio.press('Allow');
-  await see('may show this series and all your videos');
-  await see('Custom HTML block');
-  for (const form of ['Script', 'Iframe']) {
-    await page.getByText(form, { exact: true }).click();
-    codes[form] = await page.locator('.share .copy code').last().innerText();
+async function atStripe({ page }, ...buttons) {
+  await page.goto(demo.stripe);
+  for (const name of buttons) {
+    await Promise.all([page.waitForEvent('load'), page.getByRole('button', { name }).first().click()]);
   }
-  await studio.review('share-series');
-  await page.goto(`${demo.origin}/#/video/${ids[3]}`);
-  await page.getByRole('list', { name: 'Allowed sites' }).getByText(site.url).first().waitFor();
-  await page.getByText('Iframe', { exact: true }).click();
-  codes.video = await page.locator('.share .copy code').last().innerText();
-  assert.deepEqual(studio.faults, []);
-});
-
-step('the frame of a video fits a phone on a page without styles', async () => {
-  const { page: blog } = await visit(codes.video, phone);
-  const player = blog.frameLocator('iframe');
-  await player.locator('[data-action="play"]').click();
-  const [frame, button] = await Promise.all([
-    blog.locator('iframe').boundingBox(),
-    player.locator('[data-action="window"]').boundingBox(),
-  ]);
-  await snapshot(blog, 'embed-narrow.png');
-  assert.ok(button.x + button.width <= phone.viewport.width, JSON.stringify(button));
-  assert.ok(button.y + button.height <= frame.y + frame.height, JSON.stringify([button, frame]));
-  await assertNoSidewaysScrolling(blog, 'the frame');
-});
-
-for (const form of ['Script', 'Iframe']) {
-  test(`a series plays on the site, and one sign-in opens all its lessons: ${form}`, async () => {
-    const visitor = await visit(codes[form], phone);
-    const player = form === 'Script' ? visitor.page : visitor.page.frameLocator('iframe');
-    const episodes = player.getByRole('combobox', { name: 'Episodes' });
-    await player.locator('[data-action="play"]').waitFor();
-    await snapshot(visitor.page, `embed-series-${form}.png`);
-    await assertNoSidewaysScrolling(visitor.page, form);
-    if (form === 'Script') await assertNoAxeFindings(visitor.page, form);
-    await player.locator('[data-action="play"]').click();
-
-    // The free trailer ends, and the first lesson needs a pass.
-    let wallets = visitor.page;
-    if (form === 'Iframe') {
-      [wallets] = await Promise.all([visitor.context.waitForEvent('page'), player.locator('[data-action="window"]').click()]);
-    }
-    await wallets.locator('[data-action="wallet:wallet"]').waitFor();
-    assert.equal(await episodes.inputValue(), '2 Breathing');
-    await wallets.locator('[data-action="wallet:wallet"]').click();
-    await awaitFrame(player);
-    await episodes.selectOption({ index: 3 });
-    await player.locator(`streamgate-player[video="${ids[3]}"] #frame[data-state="active"]`).waitFor();
-    await awaitFrame(player);
-    assert.equal(visitor.signed.length, 1);
-    assert.deepEqual(visitor.faults, []);
-  });
 }
 
-step('in WordPress, a public video plays and a gated one shows its address', async () => {
-  const [trailer, lesson] = ids.map((id) => `${demo.edges[0]}/watch/${id}`);
-  const open = await visit(await inWordPress(trailer), phone);
-  await open.page.frameLocator('iframe').locator('[data-action="play"]').click();
-  await awaitFrame(open.page.frameLocator('iframe'));
-  await open.page.frameLocator('iframe').locator('#bar').waitFor({ state: 'attached' });
-  await snapshot(open.page, 'wordpress-public.png');
+/** The bytes of a lesson's thumbnail, as the course's page shows it. */
+async function thumbnailOn({ page }) {
+  await page.goto(coursePage);
+  const src = await page.locator('.lessons img').last().getAttribute('src');
+  return page.evaluate(async (url) => (await (await fetch(url, { cache: 'no-cache' })).blob()).size, src);
+}
 
-  const gated = await visit(await inWordPress(lesson), phone);
-  const frame = gated.page.frameLocator('iframe');
-  assert.equal(await frame.getByLabel('Open this address to watch:').innerText(), lesson);
-  assert.match(await frame.locator('#video').getAttribute('poster'), /poster\.jpg/);
-  assert.equal(await frame.locator('[data-action="play"]').count(), 0);
-  await frame.getByRole('button', { name: 'Copy link' }).click();
-  await frame.getByRole('button', { name: 'Link copied' }).waitFor();
-  await snapshot(gated.page, 'wordpress-gated.png');
-  await gated.context.grantPermissions(['clipboard-read']);
-  assert.equal(await gated.page.evaluate(() => navigator.clipboard.readText()), lesson);
+before(async () => {
+  await shop.api('PUT', '/v1/cards', { key: 'rk_test_demo' });
+  passes.course = await sell('Boats', 0, { price: '79 EUR' });
+  passes.club = await sell('Club', 30 * day, { price: '9.50 EUR', every: 'month' }, { price: '90 EUR', every: 'year' });
 
-  const whole = await visit(await inWordPress(`${demo.edges[0]}/series/${series.id}`), phone);
-  const course = whole.page.frameLocator('iframe');
-  await course.locator('[data-action="play"]').click();
-  assert.equal(await course.getByLabel('Open this address to watch:').innerText(), `${lesson}?series=${series.id}`);
-  await snapshot(whole.page, 'wordpress-series.png');
-  assert.deepEqual([...open.faults, ...gated.faults], []);
+  const description = 'Build a boat.\n\nSee https://yard.example/tools. <img src=x>\n\n- Draw a hull\n- Bend <i>oak</i>';
+  const gate = { any: [rule('erc721', passes.course), rule('erc5643', passes.club)] };
+  await shop.api('PATCH', `/v1/series/${demo.series}`, { title, description, gate, visibility: 'public' });
+  await shop.api('PATCH', `/v1/videos/${second}`, { title: 'Steaming the ribs', listed: true });
+  command(demo, ['video', 'set', free, '--free']);
+  command(demo, ['video', 'poster', third, '--reset']);
+  await eventually('the edge has it all', async () => {
+    const { offers } = await shop.call('GET', `${home}/v1/offers`);
+    return offers[0]?.count === 2 && (await factsOf(second)).offer?.plans.length === 3;
+  });
+});
+
+after(() => closeAll(devices));
+
+step('a stranger gets from the home page to the picture, and reads no word about crypto', main, async () => {
+  buyer = await newDevice();
+  await strangerBuys(buyer, Inbox.at(demo, 'ida@yard.example'), { home, title, locked: 'Steaming the ribs', count: 3 });
+});
+
+step('the creator’s text stays text, and only its addresses are links', async () => {
+  const { page } = await newDevice({ viewport: { width: 1280, height: 800 }, colorScheme: 'dark' });
+  await page.goto(coursePage);
+  await page.getByRole('heading', { name: title, level: 1 }).waitFor();
+
+  assert.equal(await page.locator('.pitch .lead').innerText(), 'Build a boat.');
+  assert.equal(await page.locator('.about p').innerText(), 'See https://yard.example/tools. <img src=x>');
+  assert.deepEqual(await page.locator('.about li').allInnerTexts(), ['Draw a hull', 'Bend <i>oak</i>']);
+  assert.equal(await page.locator('.about a').getAttribute('href'), 'https://yard.example/tools');
+  await inspect(page, 'shop-course-dark');
+});
+
+step('the buyer’s page has sharp thumbnails and no price, and so may everybody’s thumbnails', async () => {
+  const stranger = await newDevice();
+  const [sharp, blurred] = [await thumbnailOn(buyer), await thumbnailOn(stranger)];
+  assert.ok(sharp > blurred, `${sharp} and ${blurred} bytes`);
+  assert.equal(await buyer.page.getByText('€').count(), 0);
+  await buyer.page.locator('#go-on-here .main').waitFor();
+  await inspect(buyer.page, 'shop-course-bought');
+
+  command(demo, ['site', 'set', '--sharp-thumbnails']);
+  await eventually('strangers see them too', async () => (await thumbnailOn(stranger)) === sharp);
+});
+
+step('a customer signs in from the course’s page, and from a locked lesson', async () => {
+  const laptop = await newDevice();
+  await laptop.page.goto(`${home}/watch/${third}`);
+  await laptop.press('Already bought it? Sign in');
+  await laptop.offers('Sign in with email', 'Sign in with a passkey', 'Get the course');
+  await laptop.readsNoWallet();
+
+  await laptop.page.goto(coursePage);
+  await laptop.page.getByRole('button', { name: 'Sign in', exact: true }).click();
+  await laptop.press('Sign in with email');
+  await laptop.page.getByRole('heading', { name: 'Sign in with email' }).waitFor();
+  const ida = Inbox.at(demo, 'ida@yard.example');
+  await ida.next(); // her first code
+  await signIn(laptop.page, ida);
+  await laptop.page.locator('#go-on-here .main').waitFor();
+});
+
+step('a German reader’s plan carries over to the checkout, and her email is German', async () => {
+  member = await newDevice({ locale: 'de-AT' });
+  const { page } = member;
+  await page.goto(coursePage);
+  await page.getByRole('radio', { name: 'Monatlich' }).check();
+  await inspect(page, 'shop-course-german');
+  await page.locator('#plans').getByRole('link', { name: /^Mitglied werden für €\s9,50 im Monat$/ }).click();
+  assert.ok(await page.getByRole('radio', { name: 'Monatlich' }).isChecked());
+  await inspect(page, 'shop-checkout-german');
+
+  const nina = Inbox.at(demo, 'nina@yard.example');
+  await page.locator('#mail').fill(nina.address);
+  await page.locator('form [data-action="email"]').click();
+  const [{ subject }] = await eventually('her code', async () => (await nina.all())[0] && nina.all());
+  assert.match(subject, /dein Code/);
+  await page.locator('#code').fill(/\d{8}/.exec(subject)[0]);
+  await page.locator('[data-action="verify"]').click();
+  await page.getByRole('button', { name: 'Pay' }).click();
+  await page.locator('.sums', { hasText: 'Verlängert sich für' }).waitFor();
+  await page.locator('[data-action="watch"]').click();
+  await page.waitForURL(/\/watch\//);
+  await member.watch.awaitState('active');
+});
+
+step('after a failed payment, the course and its lessons lead to her card, and sell nothing', async () => {
+  const { page } = member;
+  await atStripe(member, 'Let the card fail', 'Skip to the next payment', 'Skip a day', 'Skip a day');
+  await eventually('her pass has ended', async () => {
+    await page.goto(coursePage);
+    await page.locator('.beside .panel').waitFor();
+    return page.locator('#member').isVisible();
+  });
+  assert.equal(await page.locator('.main:visible').getAttribute('data-action'), 'portal');
+  assert.equal(await page.getByRole('radio').count(), 0);
+  await inspect(page, 'shop-course-failed');
+
+  await page.goto(`${home}/watch/${third}`);
+  await page.locator('#locked.failed .main[data-action="portal"]').waitFor();
+  assert.equal(await page.locator('[data-action^="offer"]').count(), 0);
+  await inspect(page, 'shop-locked-failed');
+});
+
+step('a former member is offered her plan again', async () => {
+  const { page } = member;
+  const order = async () => (await shop.api('GET', `/v1/card_orders?pass=${passes.club}`)).card_orders[0];
+  await shop.api('POST', `/v1/card_orders/${(await order()).id}:stopRenewing`);
+  await eventually('the membership has ended', async () => {
+    await atStripe(member, 'Skip to the next payment');
+    return (await order()).membership.state === 'ended';
+  });
+
+  for (const [name, url] of Object.entries({ course: coursePage, locked: `${home}/watch/${third}` })) {
+    await eventually(`the ${name} page offers it`, async () => {
+      await page.goto(url);
+      await page.locator('.main:visible').first().waitFor();
+      return /^Wieder beitreten für €\s9,50 im Monat$/.test((await mainButtons(page))[0]);
+    });
+    await inspect(page, `shop-${name}-ended`);
+  }
+});
+
+step('an announced show sells its ticket', async () => {
+  const ticket = await sell('Launch', 0, { price: '15 EUR' });
+  const start = new Date(Date.now() + 3 * day * 1000).toISOString();
+  const { id } = await shop.api('POST', '/v1/shows', { title: 'The launch', publish_at: start });
+  await shop.api('PUT', `/v1/videos/${id}/gate`, rule('erc721', ticket));
+  await shop.api('PATCH', `/v1/videos/${id}`, { description: 'Ask at https://yard.example/ask' });
+
+  const { page } = await newDevice();
+  await page.goto(`${home}/watch/${id}`);
+  await page.getByRole('heading', { name: 'Watch this show live' }).waitFor();
+  await page.getByRole('link', { name: 'Add to calendar' }).waitFor();
+  await page.getByRole('link', { name: 'https://yard.example/ask' }).waitFor();
+  assert.deepEqual(await actionsOn(page), ['Add to calendar', 'Buy for €15', 'Already bought it? Sign in']);
+  await inspect(page, 'shop-show');
+});
+
+step('wallets stay in front beside another’s NFT, and beside a sale on the chain', async () => {
+  const { page } = await newDevice();
+  const offersWallets = async (what) => {
+    await page.goto(`${home}/watch/${third}`);
+    await page.getByRole('link', { name: 'MetaMask' }).waitFor();
+    assert.equal(await page.locator('#locked').count(), 0, what);
+    await page.getByRole('link', { name: 'Buy for €79' }).waitFor();
+  };
+  const setGate = (...any) => shop.api('PATCH', `/v1/series/${demo.series}`, { gate: { any } });
+
+  await setGate(rule('erc721', passes.course), rule('erc721', demo.contract));
+  await eventually('the edge has the gate', async () => (await factsOf(third)).for_wallets);
+  await offersWallets('another’s NFT');
+  assert.match((await mainButtons(page)).join(), /^MetaMask$/);
+
+  await setGate(rule('erc721', passes.course));
+  const sale = await shop.sell(passes.course, { number: 9, price_wei: '20000000000000000' });
+  await shop.api('POST', `/v1/passes/${passes.course}/sales/${sale}:offer`);
+  await eventually('the edge has the sale', async () => (await factsOf(third)).offer.sales?.length === 1);
+  await offersWallets('a sale on the chain');
 });

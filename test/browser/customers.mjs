@@ -32,7 +32,8 @@ export async function openPhone(demo, { credentials = [], options = {}, quirks, 
     /** Waits for the first of these buttons, which must be the main one, and allows no others in the card. */
     async offers(...labels) {
       await page.locator('.main:visible', { hasText: labels[0] }).waitFor();
-      const within = (await page.locator('#overlay').count()) > 0 ? page.locator('#overlay .button:visible') : buttons;
+      const inCard = page.locator(':is(#overlay, #locked) .button:visible');
+      const within = (await page.locator('#overlay').count()) > 0 ? inCard : buttons;
       assert.deepEqual(await within.allInnerTexts(), labels);
     },
     async readsNoWallet() {
@@ -46,7 +47,9 @@ export async function openPhone(demo, { credentials = [], options = {}, quirks, 
     /** Goes from a claimed link to the picture. `otherWays` are offered after the passkey. */
     async watches(title = 'First Light', ...otherWays) {
       await d.press(`Watch “${title}`);
-      await d.offers('Sign in with a passkey', ...otherWays);
+      await page.locator('.main:visible', { hasText: 'Sign in with a passkey' }).waitFor();
+      const purchase = await page.locator('#locked [data-action^="offer"]').allInnerTexts();
+      await d.offers('Sign in with a passkey', ...otherWays, ...purchase);
       await d.press('Sign in with a passkey');
       await watch.awaitState('active');
       await loop(page);

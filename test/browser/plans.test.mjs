@@ -15,10 +15,16 @@ const shop = new Shop(demo);
 const [home] = demo.edges;
 const open = [];
 const byCard = [
-  'Course · Buy for 79 EUR · 2 videos',
-  'Club · Join for 9 EUR a month · 2 videos',
-  'Club · Join for 90 EUR a year · 2 videos',
-  'Bundle · Buy for 129 EUR · 3 videos',
+  'Course · Buy for €79 · 2 videos',
+  'Club · Join for €9 a month · 2 videos',
+  'Club · Join for €90 a year · 2 videos',
+  'Bundle · Buy for €129 · 3 videos',
+];
+const listed = [
+  'This course All 2 lessons · No end date €79 once',
+  'Bundle This course and 1 more video · No end date €129 once',
+  'Monthly All 2 lessons · Cancel at any time €9 a month',
+  'Yearly Save €18 All 2 lessons · Comes to €7.50 a month €90 a year',
 ];
 const passes = {};
 let series;
@@ -27,7 +33,7 @@ let lessons;
 const rule = (kind, contract) => ({ [kind]: { chain: demo.chain_id, contract } });
 const price = (pass, terms) => shop.api('POST', `/v1/passes/${pass}/card_sales`, terms);
 const plansOn = (within) => within.getByRole('link', { name: /Buy for|Join for/ });
-const showcaseOn = (page) => page.locator('.showcase', { hasText: 'Course' });
+const showcaseOn = (page) => page.locator('.showcase', { hasText: 'Yoga' });
 
 async function opened(opening) {
   open.push(await opening);
@@ -41,11 +47,20 @@ async function assertPlans(within, labels) {
   assert.deepEqual(await plansOn(within).allInnerTexts(), labels);
 }
 
-/** Follows a link that opens a tab, in the tab that has the phone's passkeys. */
+async function assertList(page, rows) {
+  await page.getByRole('radio', { name: rows.at(-1) }).waitFor();
+  const shown = await page.locator('.plan').allInnerTexts();
+  assert.deepEqual(
+    shown.map((row) => row.replace(/\s+/g, ' ')),
+    rows,
+  );
+}
+
+/** Follows a link, even one that opens a tab, in the tab that has the phone's passkeys. */
 const follow = async (phone, within, name) =>
   phone.page.goto(await within.getByRole('link', { name }).getAttribute('href'));
 
-async function pay(phone, button = 'Continue with a new passkey') {
+async function pay(phone, button = 'Continue to payment') {
   await phone.press(button);
   await phone.page.getByLabel('Email').fill(phone.email);
   await phone.page.getByLabel('Name on the card').fill('A Buyer');
@@ -53,11 +68,18 @@ async function pay(phone, button = 'Continue with a new passkey') {
   await phone.reads('The pass is on your passkey');
 }
 
-async function buyFromHome(label) {
+/** Goes from the home page to the checkout of a plan. */
+async function choose({ page }, plan) {
+  await showcaseOn(page).getByRole('link', { name: 'Buy for €79' }).click();
+  await page.getByRole('radio', { name: plan }).check();
+  await page.locator('.total', { hasText: plan.match(/€\d+(?= once| a month$| a year)/)[0] }).waitFor();
+}
+
+async function buyFromHome(plan) {
   const phone = await opened(openPhone(demo));
-  phone.email = `buyer${byCard.indexOf(label)}@yard.example`; // one address would make them one customer
+  phone.email = `buyer${listed.indexOf(plan)}@yard.example`; // one address would make them one customer
   await phone.page.goto(home);
-  await follow(phone, showcaseOn(phone.page), label);
+  await choose(phone, plan);
   await pay(phone);
   await phone.watches('');
   await phone.watch.awaitFrames(5);
@@ -86,7 +108,7 @@ step('a pass that has no video yet says so before the payment', async () => {
   await inspect(phone.page, 'plans-early');
 });
 
-step('the home, series, watch and buy pages and an embed show the same plans', async () => {
+step('the course’s page, the checkout and an embed show all plans, and other pages the lowest prices', async () => {
   const { course, club, bundle } = passes;
   const gate = { any: [rule('erc721', course), rule('erc5643', club), rule('erc721', bundle)] };
   series = (await shop.api('POST', '/v1/series', { title: 'Yoga', visibility: 'public', gate })).id;
@@ -105,15 +127,15 @@ step('the home, series, watch and buy pages and an embed show the same plans', a
 
   const phone = await opened(openPhone(demo));
   const { page } = phone;
-  for (const [name, path] of Object.entries({
-    home: '/',
-    series: `/series/${series}`,
-    watch: `/watch/${lessons[0]}`,
-  })) {
+  for (const [name, path] of Object.entries({ home: '/', watch: `/watch/${lessons[0]}` })) {
     await page.goto(home + path);
-    await assertPlans(name === 'home' ? showcaseOn(page) : page, byCard);
+    await phone.reads('€79 once, or €9 a month as a member.');
     await inspect(page, `plans-${name}`);
   }
+  await page.goto(`${home}/series/${series}`);
+  await assertList(page, listed);
+  await inspect(page, 'plans-series');
+
   await page.goto(`${home}/embed/${lessons[0]}`);
   await phone.reads(byCard.join('; '));
   await snapshot(page, 'plans-cover.png');
@@ -126,13 +148,13 @@ step('the home, series, watch and buy pages and an embed show the same plans', a
   await page.setViewportSize(tall);
 
   await follow(phone, page, byCard[0]);
-  await assertPlans(page, byCard.slice(1));
+  await assertList(page, listed);
   await inspect(page, 'plans-buy');
 });
 
 step('the course and the bundle are bought from the home page', async () => {
-  await buyFromHome(byCard[0]);
-  const phone = await buyFromHome(byCard[3]);
+  await buyFromHome(listed[0]);
+  const phone = await buyFromHome(listed[1]);
   const { videos } = await shop.api('GET', `/v1/passes/${passes.bundle}`);
   await phone.page.goto(`${home}/watch/${videos.find((v) => !lessons.includes(v.id)).id}`);
   await phone.watch.awaitState('active');
@@ -184,7 +206,7 @@ step('wallets buy for ETH and for USDC from the home page', async () => {
 });
 
 step('the membership is bought from the home page, and offers itself once it has ended', async () => {
-  const member = await buyFromHome(byCard[1]);
+  const member = await buyFromHome(listed[2]);
   const { page } = member;
   const order = async () => (await shop.api('GET', `/v1/card_orders?pass=${passes.club}`)).card_orders[0];
   await shop.api('POST', `/v1/card_orders/${(await order()).id}:stopRenewing`);
@@ -196,13 +218,13 @@ step('the membership is bought from the home page, and offers itself once it has
 
   await page.goto(`${home}/watch/${lessons[0]}`);
   await member.reads('Your membership ended');
-  await page.locator('#overlay .main', { hasText: byCard[1] }).waitFor();
+  await page.locator('#overlay .main', { hasText: 'Club · Join for €9 a month' }).waitFor();
   await inspect(page, 'plans-ended');
 
   await page.goto(home);
-  await assertPlans(page.locator('#held'), ['Join for 9 EUR a month', 'Join for 90 EUR a year']);
+  await assertPlans(page.locator('#held'), ['Join for €9 a month', 'Join for €90 a year']);
   await inspect(page, 'plans-library');
-  await follow(member, page.locator('#held'), 'Join for 9 EUR a month');
+  await follow(member, page.locator('#held'), 'Join for €9 a month');
   await pay(member, 'Join again');
   await member.press('Watch “');
   await member.watch.awaitState('active');
@@ -226,8 +248,7 @@ step('a rule that wants an expiry counts the buyers of permanent passes, by card
 step('pages that were open before a new gate sell the old pass to nobody', async () => {
   const phone = await opened(openPhone(demo));
   await phone.page.goto(home);
-  await follow(phone, showcaseOn(phone.page), byCard[3]);
-  await phone.reads('One payment');
+  await choose(phone, listed[1]);
   const buyer = await opened(openBuyer(demo));
   await buyer.watch.open(`${home}/watch/${lessons[0]}`);
   await buyer.page.route(/wait=20/, () => undefined); // the phone sleeps, and misses the news
@@ -248,9 +269,10 @@ step('pages that were open before a new gate sell the old pass to nobody', async
   await buyer.reads('The sale has just ended');
   assert.deepEqual(buyer.sent(), []);
 
-  await phone.press('Continue with a new passkey');
+  await phone.press('Continue to payment');
   await phone.reads('This pass alone does not open the video');
-  await assertPlans(phone.page, byCard.slice(1, 3));
+  await phone.page.getByRole('radio', { name: 'Yearly' }).waitFor();
+  assert.equal(await phone.page.getByRole('radio').count(), 3, 'her plan, and the two that open it');
   await phone.page.goto((await shop.api('GET', `/v1/passes/${passes.course}/offer`)).url);
   await phone.reads('not on sale while it has no videos');
   const isClosed = async () => (await (await fetch(atStripe)).text()).includes('This page has expired');

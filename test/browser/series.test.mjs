@@ -88,8 +88,8 @@ test('a viewer watches an episode, is offered the next, and continues from the s
   const { page } = viewer;
   await page.bringToFront();
   await page.goto(`${edge}/series/${series}`);
-  await page.getByText('2 episodes').waitFor();
-  assert.deepEqual(await page.locator('.tile h3').allInnerTexts(), titles.slice(0, 2));
+  await page.getByRole('heading', { name: '2 episodes' }).waitFor();
+  assert.deepEqual(await page.locator('.lessons h3').allInnerTexts(), titles.slice(0, 2));
   await page.addInitScript(() => {
     const { setInterval: every } = window; // holds the countdown, however long the checks take
     window.setInterval = (run, ms) => every(run, ms === 1000 ? 3_600_000 : ms);
@@ -160,12 +160,12 @@ test('a long series shows a hundred episodes at a time, and keeps its page', asy
   const videos = Array.from({ length: 950 }, (_, i) => ({ id: `v${i}`, title: `Day ${i + 1}`, duration_seconds: 60 }));
   await page.route(`**/v1/series/${series}`, (r) => r.fulfill({ json: { id: series, title: 'Logbook', videos } }));
   await page.goto(`${edge}/series/${series}`);
-  await page.getByText('950 episodes').waitFor();
-  assert.equal(await page.locator('.tile').count(), 100);
+  await page.getByRole('heading', { name: '950 episodes' }).waitFor();
+  assert.equal(await page.locator('.lessons li').count(), 100);
   await page.getByRole('button', { name: '901–950' }).click();
   await page.reload();
-  await page.getByText('950 episodes').waitFor();
-  assert.deepEqual(await page.locator('.tile h3').allInnerTexts(), videos.slice(900).map((v) => v.title));
+  await page.getByRole('heading', { name: '950 episodes' }).waitFor();
+  assert.deepEqual(await page.locator('.lessons h3').allInnerTexts(), videos.slice(900).map((v) => v.title));
   await look(page, 'long');
 });
 

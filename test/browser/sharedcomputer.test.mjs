@@ -90,16 +90,16 @@ step('he changes plans with his own address, even after email sign-in was turned
   await page.reload();
   await computer.press('Use another address');
   await signIn(page, cy);
-  await computer.reads('Your membership (9 EUR a month)');
+  await computer.reads('Your membership (€9 a month)');
 
   await page.goto(monthly);
   await computer.reads(`Signed in as ${cy.address}`);
   await inspect(page, 'sharedcomputer-change');
-  await computer.press('Change to 90 EUR a year');
+  await computer.press('Change to €90 a year');
   await paysAs(cy);
 
   await computer.press('Your account');
-  await page.locator('#payments li', { hasText: '90 EUR' }).getByRole('link', { name: 'Receipt' }).waitFor();
-  await computer.reads('Your membership (90 EUR a year)');
+  await page.locator('#payments li', { hasText: '€90' }).getByRole('link', { name: 'Receipt' }).waitFor();
+  await computer.reads('Your membership (€90 a year)');
   assert.equal(await page.locator('#passes li').count(), 1);
 });

@@ -240,7 +240,7 @@ step('a stranger watches the trailer on the series’ page, and buys the course'
   await review('series');
   await guide.photograph(stranger.page, 'storefront', 620);
   await trailer.click();
-  await eventually('the trailer plays', () => stranger.page.locator('.showcase video').evaluate((v) => v.currentTime > 0));
+  await eventually('the trailer plays', () => stranger.page.locator('.picture video').evaluate((v) => v.currentTime > 0));
 
   await stranger.page.getByRole('link', { name: 'Buy for 0.02 ETH' }).click();
   await stranger.watch.press('wallet:Purse');
@@ -255,7 +255,7 @@ step('a stranger watches the trailer on the series’ page, and buys the course'
 
   for (const [url, offers] of [[seriesLink, '**/v1/offers?series=*'], [home, '**/v1/offers?details=quick']]) {
     await Promise.all([stranger.page.waitForResponse(offers), stranger.page.goto(url)]);
-    await stranger.page.locator('#go-on .main').waitFor();
+    await stranger.page.locator(':is(#go-on, #go-on-here) .main').waitFor();
     assert.equal(await stranger.page.getByText('Buy for').count(), 0, `${url} sells nothing to its holder`);
   }
   guide.assertFollowed();

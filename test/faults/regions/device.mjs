@@ -103,7 +103,7 @@ const verbs = {
 
     await visitor.open(`https://watch.${zone}/watch/${video}`);
     await page.goto(await page.getByRole('link', { name: 'Buy for' }).getAttribute('href'));
-    await press('Continue with a new passkey');
+    await press('Continue to payment');
     await page.getByLabel('Email').fill('stranger@example.org');
     await page.getByLabel('Name on the card').fill('A stranger');
     const checkout = page.url();

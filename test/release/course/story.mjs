@@ -163,24 +163,25 @@ step('a stranger watches the trailer, and joins by card', async () => {
   const { browser } = phone;
   await phone.goto(demo.edges[0]);
   await browser.find('h1', 'Ahrens Boatyard');
-  await phone.reads('Join for 12 EUR a month');
+  await phone.reads('€90 once, or €12 a month as a member.');
   await browser.screenshot('course-home');
   await phone.press(says('Watch the trailer'));
   await browser.until('the trailer', () => document.querySelector('.showcase .picture > div').shadowRoot.querySelector('video').currentTime > 0);
 
-  await phone.follow('Join for 12 EUR a month');
-  await phone.reads('90 EUR One payment. It does not expire.');
+  await phone.press('Buy for €90');
+  await browser.click('label.plan', 'Monthly');
+  await phone.reads('Renews at €12 a month until you cancel.');
   await browser.screenshot('course-buy');
   await provesAddress(phone, ida, 'Continue');
   await phone.enter('[name=name]', 'Ida Löwe');
   await phone.press('Pay');
-  await phone.reads('Your membership (12 EUR a month) renews on');
+  await phone.reads('Your membership (€12 a month) renews on');
   await browser.screenshot('course-paid');
   await goesFromPassToPicture(phone);
 
   const tab = await tess.browser.context.newPage();
   await tab.goto(seriesLink);
-  await tab.getByRole('link', { name: 'Join for 12 EUR a month' }).waitFor();
+  await tab.getByRole('radio', { name: 'Monthly' }).waitFor();
   await guide.photograph(tab, 'course', 620);
   await tab.close();
 });
@@ -189,13 +190,14 @@ step('she loses her phone, and signs it out from a new one', async () => {
   const lost = phone;
   phone = await newViewer();
   await phone.goto(lessonLink);
+  await phone.press(says('Already bought it? Sign in'));
   await phone.press(says('Sign in with email'));
   await provesAddress(phone, ida, 'Email me a code');
   await phone.watches();
 
   await phone.goto(demo.edges[0]);
   await phone.press(says('Your account'));
-  await phone.reads('Your membership (12 EUR a month) renews on');
+  await phone.reads('Your membership (€12 a month) renews on');
   await phone.browser.screenshot('course-account');
   await phone.browser.click('#devices button', says('Sign out'));
   await lost.browser.until('the picture is gone', ({ video }) => video.readyState === video.HAVE_NOTHING);
@@ -227,6 +229,7 @@ step('a collector buys for USDC, and resells', async () => {
   const collector = await newViewer();
   collector.installWallet(seller);
   await collector.goto(seriesLink);
+  await collector.browser.click('label.plan', '99 USDC');
   await collector.reads(`${pass}: 99 USDC, does not expire, 10 of 10 left`);
   await collector.browser.screenshot('course-series');
   await collector.press('Buy for 99 USDC');
@@ -257,7 +260,7 @@ step('a collector buys for USDC, and resells', async () => {
 
 step('the member cancels, and runs out; an earlier customer does not', async () => {
   await phone.goto(demo.edges[0]);
-  await phone.reads('Your membership (12 EUR a month) renews on');
+  await phone.reads('Your membership (€12 a month) renews on');
   await phone.browser.screenshot('course-library');
   await phone.follow(says('Manage your membership'));
   await phone.enter('[name=email]', 'ida@yard.example');

@@ -37,10 +37,9 @@ before(async () => {
   knots = await sellCourse('Knots');
 });
 
-/** The offer's link opens a new tab, which the driver would not follow. */
 async function openCheckout(browser, course) {
   await browser.goto(course.lesson);
-  await browser.goto(await browser.until('the offer', ({ find }) => find('a', 'Buy for 49')?.href));
+  await browser.click('#locked a', 'Buy for €49');
 }
 
 async function signIn(browser, inbox) {
@@ -102,6 +101,7 @@ for (const name of process.env.ENGINES.split(',')) {
     const position = await stopMidway(phone);
 
     await laptop.goto(boats.lesson);
+    await laptop.press('customer');
     await laptop.press('email');
     await signIn(laptop, inbox);
     await watches(laptop);

@@ -88,7 +88,7 @@ async function startCheckout(email) {
   const phone = await openPhone(site);
   phones.push(phone);
   await phone.page.goto(`${studioURL}/buy?sale=${sale}&video=${video}`);
-  await phone.press('Continue with a new passkey');
+  await phone.press('Continue to payment');
   await phone.page.getByLabel('Email').fill(email);
   return { phone, pay: () => phone.page.getByRole('button', { name: 'Pay' }).click() };
 }

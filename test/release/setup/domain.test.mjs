@@ -45,11 +45,10 @@ async function goToStripe({ page, press }, home) {
     return buy.isVisible();
   });
 
-  // The link opens a new tab, which would have no authenticator.
   const href = await buy.getAttribute('href');
   assert.equal(new URL(href).host, `studio.${new URL(home).host}`);
   await page.goto(href);
-  await press('Continue with a new passkey');
+  await press('Continue to payment');
   await page.getByLabel('Email').waitFor();
 }
 

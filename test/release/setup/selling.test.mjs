@@ -53,15 +53,14 @@ step('a stranger buys by card, and watches', async (t) => {
   await server.cli(`passes sell ${pass} --card --price '9 EUR'`);
 
   await serveCustomer(t, email, async ({ page, press, reads }) => {
-    const buy = page.getByRole('link', { name: /Buy for 9/ }).first();
+    const buy = page.getByRole('link', { name: /Buy for €9/ }).first();
     await eventually('the site has the offer', async () => {
       await page.goto(`${siteURL}/watch/${video}`, { waitUntil: 'networkidle' });
       return buy.isVisible();
     });
 
-    // The link opens a new tab, which would have no authenticator.
-    await page.goto(await buy.getAttribute('href'));
-    await press('Continue with a new passkey');
+    await buy.click();
+    await press('Continue to payment');
     await page.getByLabel('Email').fill(email);
     await page.getByRole('button', { name: 'Pay' }).click();
     await reads('The pass is on your passkey');

@@ -186,14 +186,13 @@ step('she publishes a video for the holders of a new pass, and sells it by card'
 
 step('a stranger buys, gets her email, and watches', async () => {
   const email = 'ida@yard.example';
-  const buy = customer.page.getByRole('link', { name: /Buy for 9/ }).first();
+  const buy = customer.page.getByRole('link', { name: /Buy for €9/ }).first();
   await eventually('the site has the offer', async () => {
     await customer.page.goto(link, { waitUntil: 'networkidle' });
     return buy.isVisible();
   });
 
-  // The link opens a new tab, which would have no authenticator.
-  await customer.page.goto(await buy.getAttribute('href'));
+  await buy.click();
   await customer.page.getByText('Other ways to get it').click();
   await customer.press('Continue with a new passkey');
   await customer.page.getByLabel('Email').fill(email);

@@ -63,8 +63,8 @@ async function join(email, on) {
     await page.goto(`${siteURL}/watch/${video}`, { waitUntil: 'networkidle' });
     return buy.isVisible();
   });
-  await page.goto(await buy.getAttribute('href')); // the link opens a new tab, which would have no authenticator
-  await press('Continue with a new passkey');
+  await buy.click();
+  await press('Continue to payment');
   await page.getByLabel('Email').fill(email);
   await page.getByRole('button', { name: /Pay|Subscribe/ }).click();
   await reads('The pass is on your passkey');

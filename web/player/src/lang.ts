@@ -15,6 +15,12 @@ export const translated = (): Promise<void> => translator.translated();
 /** The language that the player speaks now. */
 export const spoken = (): string => translator.language;
 
+/** The viewer's variant of that language, which decides between 18:00 and 6:00 PM, and between $ and US$. */
+export const locale = (): string => navigator.languages.find((l) => l.split('-')[0] === spoken() && isWellFormed(l)) ?? spoken();
+
+/** Intl refuses what some systems report, such as en-US@posix. */
+const isWellFormed = (tag: string): boolean => /^[a-z]+(-[A-Za-z]{4})?(-[A-Za-z]{2}|-\d{3})?$/.test(tag);
+
 /** A sentence in the viewer's language. `{name}` stands for a value; numbers are written as the language does. */
 export const t = (sentence: Sentence, values?: Record<string, string | number>): string => translator.say(sentence, values);
 

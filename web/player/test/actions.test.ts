@@ -37,8 +37,8 @@ it('each plan names its pass, and an ended membership comes first', () => {
     ],
   });
   expect(choices).toMatchObject([
-    { label: 'Club · Join for 9 EUR a month · 3 videos', href: `${card.url}&video=v` },
-    { label: 'Course · Buy for 79 EUR · not enough by itself' },
+    { label: 'Club · Join for €9 a month · 3 videos', href: `${card.url}&video=v` },
+    { label: 'Course · Buy for €79 · not enough by itself' },
   ]);
 });
 

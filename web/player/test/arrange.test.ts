@@ -31,6 +31,13 @@ describe('the ways to sign in on a site with email accounts', () => {
     ['a customer with a passkey', { passkeyIs: 'known' }, ['passkey', 'email']],
     ['a viewer with a wallet', withWallet, ['wallet:own', 'email', 'passkey']],
     ['a buyer on the chain', { sells: true }, ['app:one', 'email', 'app:two', 'passkey']],
+    [
+      'a customer by card who has a wallet',
+      { ...withWallet, madeFor: 'customers' },
+      ['email', 'passkey', 'wallet:own'],
+    ],
+    ['a customer by card without an account', { email: undefined, madeFor: 'customers' }, ['passkey']],
+    ['the holder of another’s NFT', { madeFor: 'wallets' }, ['app:one', 'email', 'app:two', 'passkey']],
   ])('suit %s', (_, changes, want) => {
     expect(inFront(changes)).toEqual(want);
   });

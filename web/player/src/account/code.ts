@@ -169,7 +169,7 @@ class CodePage {
     const back = confirms ? t('Cancel') : t('Use another address');
 
     show(
-      '',
+      'mail',
       t('Check your email'),
       note(news || t('We have sent a code to {email}. It works for 10 minutes.', { email })),
       ...(this.isDelayed ? [make('p', { class: 'notice' }, delayed)] : []),

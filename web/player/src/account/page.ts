@@ -40,7 +40,7 @@ function showForm(): void {
   const form = emailForm(t('Email me a code'), (email) => void attempt(() => signIn(email)));
   const back = { label: 'Back', action: 'back', run: () => history.back() };
   const canGoBack = destination && history.length > 1;
-  show('', t('Sign in with email'), note(about), form, secondary(canGoBack ? [back] : []));
+  show('laptop', t('Sign in with email'), note(about), form, secondary(canGoBack ? [back] : []));
 }
 
 async function signIn(email: string): Promise<void> {

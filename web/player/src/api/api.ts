@@ -1,8 +1,9 @@
 // The viewers' API of an edge: typed calls, and problems (RFC 9457) as errors.
 import { Account } from './account';
-import type { Offer, Refusal, Transfer } from './refusaltypes';
-import type { GateFacts } from '../pass/rule';
+import type { VideoFacts } from './facts';
+import type { Refusal, Transfer } from './refusaltypes';
 
+export type * from './facts';
 export type * from './refusaltypes';
 
 export type State = 'active' | 'suspended' | 'revoked' | 'expired' | 'closed';
@@ -49,57 +50,6 @@ export interface Opened extends SessionInfo {
   edges?: string[];
   /** The renewed login, for clients that use a bearer token. */
   login?: { token: string };
-}
-
-export interface Chapter {
-  start: number; // seconds
-  title: string;
-}
-
-export interface Captions {
-  language?: string;
-  title?: string;
-  forced?: boolean;
-  sounds?: boolean;
-  playlist: string;
-}
-
-export interface Sprites {
-  width: number;
-  height: number;
-  playlist: string;
-}
-
-export interface VideoFacts {
-  id: string;
-  title: string;
-  description?: string;
-  chapters?: Chapter[];
-  duration_seconds: number;
-  live?: boolean; // a show that is running or upcoming
-  rehearsal?: boolean; // the preview of a show before its start
-  in_series?: boolean;
-  trailer?: string;
-  /** The trailer is this video's beginning. */
-  trailer_is_opening?: boolean;
-  /** Each wallet gets a marked copy. */
-  traced?: boolean;
-  /** The viewer's address is shown over the picture. */
-  viewer_overlay?: boolean;
-  passkey_domain?: string;
-  /** The origin's page for lost links and passkeys. */
-  recovery_url?: string;
-  /** The origin's page for signing in by email. */
-  account_page?: string;
-  /** Some customers have their passes on passkeys of an earlier domain. */
-  site_moved?: boolean;
-  /** It is announced: absent.ts counts down to it. */
-  upcoming?: boolean;
-  poster?: string;
-  captions?: Captions[];
-  sprites?: Sprites;
-  gate: GateFacts & { rule: unknown; contracts: string[] };
-  offer?: Offer;
 }
 
 export interface DemoConfig {

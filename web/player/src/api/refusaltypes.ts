@@ -71,6 +71,10 @@ export interface Plan {
   url?: string;
   words?: string;
   video_count?: number;
+  /** How many of those are besides the video and its series. */
+  more_videos?: number;
+  /** It opens every episode of the video's series. */
+  opens_series?: boolean;
   sufficient: boolean;
 }
 

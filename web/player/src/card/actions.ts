@@ -65,16 +65,24 @@ const onWatchPage = (p: Parts, choice: Pick<Choice, 'label' | 'action'>): Choice
 /** The video starts by itself when a pass arrives. Checking again helps if the server could not wait for that. */
 export const checkAgain = (p: Parts): Choice => ({ label: 'Check again', action: 'check-again', run: () => void p.session.open(false) });
 
-/** The buttons after a cut-off. Both end the session, which would otherwise wait for the pass to return. */
+/** Ends the session first, which would otherwise wait for the pass to return. */
+const leave = (p: Parts, then: () => unknown) => (): void => {
+  p.session.closeOnUnload();
+  then();
+};
+
+export const otherAccount = (p: Parts): Choice => ({
+  label: 'Try another account',
+  action: 'another-account',
+  run: leave(p, () => p.store.send({ type: 'signed-out' })),
+});
+
+/** The buttons after a cut-off. */
 export function cutOffActions(p: Parts, isOnSale: boolean): Choice[] {
   const { offer } = p.about.facts ?? {};
-  const leave = (then: () => unknown) => (): void => {
-    p.session.closeOnUnload();
-    then();
-  };
-  const sale = { label: 'Get another pass', action: 'another-pass', run: leave(() => p.session.open(false)) }; // the refusal has the sale for this wallet
+  const sale = { label: 'Get another pass', action: 'another-pass', run: leave(p, () => p.session.open(false)) }; // the refusal has the sale for this wallet
   const [pass, ...others] = isOnSale ? [sale] : planLinks(offer, 'offer', p.id);
-  const account = { label: 'Try another account', action: 'another-account', run: leave(() => p.store.send({ type: 'signed-out' })) };
+  const account = otherAccount(p);
   if (pass) return [{ ...pass, main: true }, ...others, account];
   return [{ ...account, main: !p.store.now.endsAt }]; // a member waits for a renewal instead
 }

@@ -5,10 +5,11 @@ import { button, type Choice } from '../ui/choice';
 import { timeOfDay } from './cutofftexts';
 import { make } from '../ui/dom';
 import { t } from '../lang';
+import { Locked, type Message } from './locked';
 import { type MoreChoices, Panels } from './panels';
 import type { Parts } from '../parts';
 import { proofRows, rowsOf, saveAction } from './proof';
-import { checkAgain, continuePurchase, cutOffActions, passActions } from './actions';
+import { checkAgain, continuePurchase, cutOffActions, otherAccount, passActions } from './actions';
 import { BuyAgain } from './buyagain';
 import { Mending } from './mending';
 import { offerAfter, Prices } from './prices';
@@ -17,7 +18,8 @@ import { together } from '../text/words';
 import { endOf, withListRule } from './refusaltexts';
 import { requirements } from './requirements';
 import { audienceText } from '../pass/rule';
-import { leadsToShop, signInChoices, teaser } from './signin';
+import { isSoldByCard } from '../shop/bycard';
+import { leadsToShop, signInChoices, teaser, veil } from './signin';
 import { offSite, type Page } from '../state';
 import { textOf } from './texts';
 import { noteSeen } from '../playback/seen';
@@ -31,6 +33,7 @@ export class Card {
   private readonly more = make('details', { id: 'overlay-more' });
   private readonly proof = make('details', { id: 'overlay-proof' });
   private readonly panels: Panels | undefined;
+  private readonly locked: Locked | undefined;
   private readonly buyAgain: BuyAgain;
   private readonly mending: Mending;
   private readonly prices: Prices;
@@ -49,7 +52,10 @@ export class Card {
     this.trailer = new TrailerOffer(parts, (seconds) => this.continueAfterOpening(seconds));
     actions.after(make('div', { class: 'folds' }, this.more, this.proof));
     parts.store.listen((now) => now.phase === 'active' && this.trailer.stop());
-    if (watchPage && !isTV()) this.panels = new Panels();
+    if (watchPage && !isTV()) {
+      this.panels = new Panels();
+      this.locked = new Locked(parts);
+    }
     this.buyAgain = new BuyAgain(parts);
     this.mending = new Mending(parts);
     this.prices = new Prices(parts);
@@ -59,15 +65,41 @@ export class Card {
   }
 
   /** Shows a state. Returns the card's own words and buttons. */
-  draw(state: Page, choices: Choice[]): { title: string; text: string; choices: Choice[] } {
+  draw(state: Page, choices: Choice[]): Message {
+    const { locked } = this;
+    const isLocked = !!locked?.explains(state);
+    this.parts.screen.frame.toggleAttribute('data-locked', isLocked);
+    if (locked && isLocked) return this.drawLocked(locked, state, choices);
+
+    locked?.clear();
+    return this.drawCard(state, choices);
+  }
+
+  /** Leaves the words and buttons to a panel of the page. */
+  private drawLocked(locked: Locked, p: Page, choices: Choice[]): Message {
+    const { login } = this.parts;
+    this.panels?.clear();
+
+    const remedy = this.mending.remedyIn(p);
+    const said = textOf(p, { at: this.at, passkey: true, email: login.usesEmail, isOffered: true });
+    if (remedy) locked.showRemedy(remedy);
+    else if (p.phase === 'revoked') locked.showStep(p, said, [otherAccount(this.parts)]);
+    else locked.showStep(p, said, p.phase === 'signed-out' ? signInChoices(choices, true) : choices);
+
+    this.drawTeaser(p, veil(this.parts), !locked.hasFreeLesson);
+    return { title: locked.veil, text: '', choices: [] };
+  }
+
+  private drawCard(state: Page, choices: Choice[]): Message {
     const gate = this.parts.about.facts?.gate;
     const needs = gate?.needs;
     const p = withListRule(state, needs);
-    const audience = gate ? t('{sentence}.', { sentence: audienceText(gate) }) : '';
+    const hasRule = gate && !isSoldByCard(this.parts.about.facts);
+    const audience = hasRule ? t('{sentence}.', { sentence: audienceText(gate) }) : '';
     const cutOff = p.phase === 'revoked' && p.reason !== offSite;
     const refused = p.phase === 'denied' ? this.arrange(choices) : undefined;
     if (refused && this.watchPage) queueMicrotask(() => continuePurchase(this.parts)); // it changes the state
-    this.drawTeaser(p);
+    this.drawTeaser(p, p.phase === 'signed-out' ? teaser(this.parts) : []);
     this.prices.complete();
 
     const passkey = this.parts.login.usesPasskey;
@@ -107,13 +139,13 @@ export class Card {
   }
 
   /** Shows the poster and the offer before a sign-in, and the trailer's button there or below a refusal. */
-  private drawTeaser({ phase }: Page): void {
+  private drawTeaser({ phase }: Page, content: Element[], offersTrailer = true): void {
     const { about, host, screen } = this.parts;
     const { element } = this.trailer;
     // The button stays in its place between two drawings, or it would lose the focus.
     for (const old of [...this.teaser.children]) if (old !== element) old.remove();
-    if (phase === 'signed-out') this.teaser.prepend(...teaser(this.parts));
-    const trailer = host.handOver ? undefined : about.facts?.trailer;
+    this.teaser.prepend(...content);
+    const trailer = host.handOver || !offersTrailer ? undefined : about.facts?.trailer;
     if (!trailer || (phase !== 'signed-out' && phase !== 'denied')) {
       element.remove();
       return;

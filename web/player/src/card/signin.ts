@@ -7,6 +7,8 @@ import { missingText, planLinks, withCaveat } from '../pass/plans';
 import { known } from '../passkey/known';
 import type { Parts } from '../parts';
 import { audienceText } from '../pass/rule';
+import { isSoldByCard } from '../shop/bycard';
+import { icon } from '../ui/icon';
 import { emailAccount } from '../signin/emailstate';
 import { clock } from '../text/clock';
 import { together } from '../text/words';
@@ -38,7 +40,12 @@ export function teaser(parts: Parts): HTMLElement[] {
     make('bdi', {}, facts.title),
     make('span', {}, facts.upcoming ? '' : facts.live ? t('Live') : clock(facts.duration_seconds)),
   );
-  const words = make('div', {}, video, make('b', {}, audienceText(facts.gate)));
+  const words = make(
+    'div',
+    {},
+    video,
+    make('b', {}, isSoldByCard(facts) ? t('For customers') : audienceText(facts.gate)),
+  );
   const picture = facts.poster ? [make('img', { src: api.url(facts.poster), alt: '' })] : [];
   const links = comesWithPass() ? [] : planLinks(offer, 'shop', parts.id);
   if (links.length === 0) return [...picture, words, ...sales];
@@ -47,11 +54,21 @@ export function teaser(parts: Parts): HTMLElement[] {
   return [...picture, words, make('div', { class: 'choices shop' }, ...buttons), ...sales];
 }
 
-/** Whether the creator's shop is the next step: only it has passes, and this browser has never signed in. */
+/** The poster with a lock. */
+export function veil({ about, api }: Parts): Element[] {
+  const { poster, blurred } = about.facts ?? {};
+  const picture = poster ? [make('img', { src: api.url(poster), alt: '', class: blurred ? 'blurred' : '' })] : [];
+  return [...picture, icon('lock')];
+}
+
+/** Whether this browser has never signed in. */
+export const isStranger = (): boolean =>
+  !known() && !emailAccount() && !comesWithPass() && !withStorage((s) => s.getItem(lastWay));
+
+/** Whether the creator's shop is the next step: only it has passes, and the viewer is a stranger. */
 export function leadsToShop({ about }: Parts): boolean {
   const offer = about.facts?.offer;
-  const isNew = !known() && !emailAccount() && !comesWithPass() && !withStorage((s) => s.getItem(lastWay));
-  return !!offer?.link && openSales(offer).length === 0 && isNew;
+  return !!offer?.link && openSales(offer).length === 0 && !about.facts?.for_wallets && isStranger();
 }
 
 /**

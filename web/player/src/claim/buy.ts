@@ -3,48 +3,50 @@
 import { type AccountPass, explain as explainForAccount, fieldOf, toAccount } from '../account/api';
 import { Buyer } from '../account/buyer';
 import { Problem } from '../api/api';
-import { lacksPasskeys } from '../browser/inapp';
 import { t } from '../lang';
 import { portalChoice } from '../pass/price';
 import { neverEnds } from '../pass/validity';
-import { identify } from '../passkey/authenticator';
-import { create } from '../passkey/create';
 import { PasskeyError, siteMovedText } from '../passkey/error';
-import { known, type Passkey, worksAt } from '../passkey/known';
-import { together } from '../text/words';
-import type { Choice } from '../ui/choice';
 import { make } from '../ui/dom';
 import { Checkouts, ownPass, type Price, readSale, type Sale } from './checkout';
-import { addressForm, type Chosen, hasTyped, walletChoices, watchWallets } from './destination';
-import { credentialOf, video } from './link';
+import { hasTyped, watchWallets } from './destination';
+import { cameFrom } from './link';
 import { Member, takeLink } from './member';
 import { explain, showInAccount, showOrderedBefore } from './notsold';
 import { caveatsOf, otherPlansOf } from './otherplans';
 import { whenAvailable } from './retry';
-import { termsOf } from './terms';
-import { choices, fold, linkToCopy, lostLink, note, secondary, show, view } from './view';
+import { showSale, smallPrint, termsOf } from './terms';
+import { choices, fold, lostLink, note, secondary, show, showWayBack, view } from './view';
+import { type Till, waysToPay } from './waystopay';
 
 const query = new URLSearchParams(location.search);
 
+/** What the buyer has of the pass that is on sale. */
+interface Own {
+  /** The secret of their link, if this browser knows one. */
+  link: string;
+  member: Member | undefined;
+  /** The link has a membership in an account that this device is not signed in to. */
+  needsOtherAccount: boolean;
+}
+
+const nothing: Own = { link: '', member: undefined, needsOtherAccount: false };
+
 class BuyPage {
   private price: Price | undefined;
-  private readonly checkouts: Checkouts;
-  /** One that was made or chosen on this page. If the checkout fails, the next press needs no prompt. */
-  private passkey: Passkey | undefined;
+  private checkouts: Checkouts;
+  private readonly chosen: Till['chosen'] = {};
   private refusal = '';
   private busy = true;
-  /** The secret of the buyer's link, if this browser knows one. */
-  private ownLink = '';
+  private turns = 0; // only the plan that was chosen last counts
+  private own: Own = nothing;
   /** The buyer knows that their address has the pass elsewhere. */
   private wantsAnother = false;
-  private member: Member | undefined;
-  /** The link has a membership in an account that this device is not signed in to. */
-  private needsOtherAccount = false;
   private readonly buyer = new Buyer();
 
   constructor(private sale: Sale) {
     this.price = sale.prices.find((p) => p.sale === query.get('sale')) ?? sale.prices[0];
-    this.checkouts = new Checkouts(sale.contract, sale.email_login);
+    this.checkouts = new Checkouts(sale);
   }
 
   async start(handedOver: string): Promise<void> {
@@ -56,7 +58,7 @@ class BuyPage {
     if (earlier.isUnseen) return this.checkouts.follow();
 
     await this.useLink(handedOver || this.linkInAccount() || earlier.link);
-    const { member } = this;
+    const { member } = this.own;
     if (this.price && member?.has(this.price)) this.price = this.sale.prices.find((p) => !member.has(p)) ?? this.price;
     this.busy = false;
     this.draw();
@@ -65,24 +67,29 @@ class BuyPage {
   }
 
   private get asksForEmail(): boolean {
-    return !!this.sale.email_login || this.needsOtherAccount;
+    return !!this.sale.email_login || this.own.needsOtherAccount;
+  }
+
+  private async useLink(link: string): Promise<void> {
+    this.own = await this.readLink(link, this.sale);
   }
 
   /** A link alone changes no account's plan, or Stripe would get another address, or somebody else's money. */
-  private async useLink(link: string): Promise<void> {
-    const member = await Member.of(link, this.sale);
-    this.needsOtherAccount = !!member?.isInAccount && !this.buyer.has(member.wallet);
-    this.ownLink = this.needsOtherAccount ? this.linkInAccount() : link;
-    this.member = this.needsOtherAccount ? await Member.of(this.ownLink, this.sale) : member;
+  private async readLink(link: string, sale: Sale): Promise<Own> {
+    const member = await Member.of(link, sale);
+    if (!member?.isInAccount || this.buyer.has(member.wallet)) return { link, member, needsOtherAccount: false };
+
+    const inAccount = this.linkInAccount(sale);
+    return { link: inAccount, member: await Member.of(inAccount, sale), needsOtherAccount: true };
   }
 
-  /** The account's newest pass of this collection. */
-  private passInAccount(): AccountPass | undefined {
-    return this.buyer.account?.passes?.find((p) => p.contract === this.sale.contract);
+  /** The account's newest pass of a collection. */
+  private passInAccount(sale = this.sale): AccountPass | undefined {
+    return this.buyer.account?.passes?.find((p) => p.contract === sale.contract);
   }
 
-  private linkInAccount(): string {
-    return this.passInAccount()?.link_secret ?? '';
+  private linkInAccount(sale = this.sale): string {
+    return this.passInAccount(sale)?.link_secret ?? '';
   }
 
   /** The code comes first, so that nobody pays for a mistyped address, or twice. */
@@ -94,17 +101,17 @@ class BuyPage {
       view.problem = '';
       show('turn', t('One moment'));
 
-      const next = `/buy?${new URLSearchParams({ sale: price.sale, ...(video && { video }) })}`;
+      const next = `/buy?${new URLSearchParams({ sale: price.sale, ...cameFrom })}`;
       goesOn = await this.buyer.signIn(email, next, true).catch((e: unknown) => {
         view.problem = explainForAccount(e);
         return false;
       });
-      const isExpected = this.needsOtherAccount;
+      const isExpected = this.own.needsOtherAccount;
       if (this.buyer.account) await this.useLink(this.linkInAccount());
-      if (goesOn && this.member?.isRunning && !isExpected)
+      if (goesOn && this.own.member?.isRunning && !isExpected)
         view.problem = t('You are already a member. Nothing was charged.');
       this.busy = false;
-      goesOn &&= !this.member?.isRunning; // they must first read what a change of plan means
+      goesOn &&= !this.own.member?.isRunning; // they must first read what a change of plan means
     }
 
     if (goesOn) await this.payForAccount(price);
@@ -124,11 +131,12 @@ class BuyPage {
   private draw(): void {
     const { sale, price } = this;
     if (this.busy) return;
-    const moved = sale.site_moved && !this.member ? [make('p', { class: 'notice' }, siteMovedText())] : [];
-    const theirs = [...moved, ...this.status(), secondary(ownPass(this.ownLink))];
+    const moved = sale.site_moved && !this.own.member ? [make('p', { class: 'notice' }, siteMovedText())] : [];
+    const theirs = [...moved, ...this.status(), secondary(ownPass(this.own.link))];
 
     // On a new phone, a customer looks like a stranger, and would otherwise pay again with a new passkey.
-    const further = [...(this.buyer.account ? [] : lostLink()), ...otherPlansOf(sale)];
+    const lost = this.buyer.account || this.asksForEmail ? [] : lostLink();
+    const further = [...lost, ...otherPlansOf(sale)];
     if (!price || sale.paused) {
       const over =
         sale.videos === 'gone' ? t('This pass is not on sale while it has no videos.') : t('This sale has ended.');
@@ -137,26 +145,60 @@ class BuyPage {
     } else if (sale.sold_out && !price.every)
       show('no', sale.pass_name, note(t('The passes are sold out.')), ...theirs, ...further);
     else {
-      const terms = termsOf(sale, price, (other) => this.choose(other));
-      show('', sale.pass_name, ...theirs, ...terms, ...this.ways(price), ...further);
+      const terms = termsOf(sale, price, (id) => void this.choose(id));
+      const elsewhere = otherPlansOf(sale, (plan) => plan.kind === 'card');
+      showSale(sale, ...theirs, ...terms, ...this.ways(price), ...lost, ...smallPrint(sale, price), ...elsewhere);
     }
   }
 
-  private choose(price: Price): void {
-    this.price = price;
+  private async choose(id: string): Promise<void> {
+    const turn = ++this.turns;
+    const isLate = (): boolean => this.turns !== turn;
+    this.busy = true; // the buttons still belong to the plan before
+    try {
+      if (!this.sale.prices.some((p) => p.sale === id)) await this.turnTo(await readSale(id), isLate);
+    } catch (e) {
+      view.problem = explain(e);
+    }
+    if (isLate()) return;
+
+    const { prices } = this.sale;
+    this.price = prices.find((p) => p.sale === id) ?? prices.find((p) => p === this.price) ?? prices[0];
+    this.busy = false;
     this.draw();
+    document.querySelector<HTMLElement>('input:checked')?.focus();
+
+    query.set('sale', this.price?.sale ?? id);
+    history.replaceState(history.state, '', `/buy?${query}`);
+  }
+
+  /** Goes on with another pass. */
+  private async turnTo(sale: Sale, isLate: () => boolean): Promise<void> {
+    const checkouts = new Checkouts(sale);
+    const earlier = await checkouts.earlier();
+    const links = await this.readLink(this.linkInAccount(sale) || earlier.link, sale);
+    if (isLate()) return;
+
+    this.sale = sale;
+    this.checkouts = checkouts;
+    this.own = links;
+    this.refusal = '';
+    this.wantsAnother = false;
+    view.problem = '';
+    query.delete('member'); // of the other pass
   }
 
   /** What the buyer has already. A member without their link must not take the ways below for a change of plan. */
   private status(): HTMLElement[] {
     const notice = (text: string): HTMLElement => make('p', { class: 'notice' }, text);
     const { account } = this.buyer;
-    const who = account && this.member?.isInAccount ? [note(t('Signed in as {email}', { email: account.email }))] : [];
-    const other = this.needsOtherAccount
+    const who =
+      account && this.own.member?.isInAccount ? [note(t('Signed in as {email}', { email: account.email }))] : [];
+    const other = this.own.needsOtherAccount
       ? [notice(t('To change the membership of your link, sign in with its email address.'))]
       : [];
-    if (this.member?.isRunning) return [...other, ...who, ...this.member.status()];
-    if (this.needsOtherAccount) return other;
+    if (this.own.member?.isRunning) return [...other, ...who, ...this.own.member.status()];
+    if (this.own.needsOtherAccount) return other;
     if (this.ownsForGood()) return [notice(t('You already have this pass.'))];
     if (!query.has('member') && this.refusal !== '/membership') return [];
 
@@ -170,80 +212,29 @@ class BuyPage {
   }
 
   private ways(price: Price): Node[] {
-    const { member } = this;
+    const { member } = this.own;
     const change = (): void =>
       void (member?.isInAccount ? this.payForAccount(price) : this.pay(price, async () => ({})));
     const theirs = member?.offer(price, change) ?? [];
     const hasIt = member?.isRunning || query.has('member') || this.ownsForGood();
-    if (!hasIt || this.needsOtherAccount) return [...theirs, ...this.waysToPay(price)];
+    if (!hasIt || this.own.needsOtherAccount) return [...theirs, ...this.waysToPay(price)];
     return [...theirs, fold(t('Buy a second pass'), view.problem !== '' || hasTyped(), ...this.waysToPay(price))];
   }
 
   private waysToPay(price: Price): Node[] {
-    const forWallet: Chosen = (address) => void this.pay(price, async () => ({ wallet: await address() }));
-    const wallets = price.no_resale
-      ? []
-      : walletChoices((wallet) => t('Continue with {wallet}', { wallet }), forWallet);
-    const byAddress = price.no_resale ? [] : [addressForm(t('Continue to payment'), forWallet)];
-    const passkeys = this.passkeyChoices(price);
-    const otherWays = (open: boolean, ...content: Node[]): Node[] =>
-      content.length > 0 ? [fold(t('Other ways to get it'), open || hasTyped(), ...content)] : [];
-    if (this.asksForEmail) {
-      const usable = lacksPasskeys() ? [] : passkeys;
-      const labels = { known: t('Continue to payment'), unknown: t('Continue') };
-      const redraw = (): void => {
-        this.ownLink = '';
-        this.member = undefined;
-        this.draw();
-      };
-      const hasPasskey = usable.length > 0 && !!known() && !this.buyer.account;
-      return [
-        ...(hasPasskey ? [this.member ? secondary(usable.slice(0, 1)) : choices(usable.slice(0, 1))] : []),
-        ...this.buyer.way(labels, (email) => void this.payByEmail(price, email), redraw, !hasPasskey && !this.member),
-        note(t('You pay on Stripe’s page, and come back here.')),
-        ...otherWays(view.triesElsewhere, secondary([...usable.slice(hasPasskey ? 1 : 0), ...wallets]), ...byAddress),
-      ];
-    }
-
-    const needsBrowser = lacksPasskeys() || passkeys.length === 0;
-    if (this.sale.passkey_domain && needsBrowser && wallets.length === 0) {
-      const byLink = (): void => void this.pay(price, async () => ({ deliver: 'link' }));
-      return [
-        choices([{ label: 'Continue to payment', action: 'by-link', run: byLink }]),
-        note(t('After paying, you get a link. Open it in Safari or Chrome to watch.')),
-        ...otherWays(false, linkToCopy(), ...(passkeys.length > 0 ? [secondary(passkeys)] : []), ...byAddress),
-      ];
-    }
-    const all = known() ? [...passkeys, ...wallets] : [...wallets, ...passkeys];
-    const next = t('First choose where your pass goes. Then you pay by card, at Stripe.');
-    const about = t('A passkey signs you in with your fingerprint, face or screen lock. You need no password or app.');
-    return [
-      this.member ? secondary(all) : choices(all),
-      note(together(next, passkeys.length > 0 ? about : '')),
-      ...(view.triesElsewhere ? [linkToCopy()] : []),
-      ...otherWays(all.length === 0, ...byAddress),
-    ];
-  }
-
-  private passkeyChoices(price: Price): Choice[] {
-    const { passkey_domain: domain, pass_name: name } = this.sale;
-    if (!domain || !worksAt(location.href, domain)) return [];
-    const payFor = (choose: () => Promise<Passkey>) => (): void =>
-      void this.pay(price, async () => {
-        this.passkey = await choose();
-        return credentialOf(this.passkey);
-      });
-    // The prompt proves that the buyer still has the passkey, before they pay for a pass on it.
-    const existing = async (): Promise<Passkey> => this.passkey ?? identify(domain, { key: known()?.key });
-    const both = [
-      {
-        label: t('Continue with a new passkey'),
-        action: 'new-passkey',
-        run: payFor(() => create(domain, name, [known()?.id])),
-      },
-      { label: t('Use the passkey that I have'), action: 'passkey', run: payFor(existing) },
-    ];
-    return known() ? both.reverse() : both;
+    const changed = (): void => {
+      this.own = { ...nothing, needsOtherAccount: this.own.needsOtherAccount };
+      this.draw();
+    };
+    const email = { buyer: this.buyer, pay: (address: string) => void this.payByEmail(price, address), changed };
+    return waysToPay({
+      sale: this.sale,
+      price,
+      isMember: !!this.own.member,
+      ...(this.asksForEmail && { email }),
+      chosen: this.chosen,
+      pay: (recipient) => void this.pay(price, recipient),
+    });
   }
 
   private async pay(price: Price, recipient: () => Promise<object>): Promise<void> {
@@ -257,7 +248,7 @@ class BuyPage {
       to = await recipient(); // first, because a passkey's prompt must follow the press at once
       const request = this.wantsAnother ? { ...to, another: true } : to;
       if (!(await this.hasNewCaveat(price, to)))
-        return await this.checkouts.start(price.sale, request, this.member?.link ?? '', to === toAccount);
+        return await this.checkouts.start(price.sale, request, this.own.member?.link ?? '', to === toAccount);
       view.problem = t('Nothing was charged yet. Read this first, and continue if you still want the pass.');
     } catch (e) {
       this.refusal = fieldOf(e);
@@ -266,7 +257,7 @@ class BuyPage {
       if (e instanceof Problem && e.status === 401) this.buyer.account = undefined;
       view.problem = explain(e);
       view.triesElsewhere = e instanceof PasskeyError && e.triesElsewhere;
-      if (e instanceof Problem && e.status === 409) this.passkey = undefined; // they may want another
+      if (e instanceof Problem && e.status === 409) this.chosen.passkey = undefined; // they may want another
     }
 
     this.sale = await readSale(price.sale, to).catch(() => this.sale);
@@ -294,16 +285,19 @@ export async function startBuying(): Promise<void> {
   // Coming back from Stripe with the browser's button would otherwise show the page as it was left: busy.
   addEventListener('pageshow', (e) => e.persisted && location.reload());
   const handedOver = takeLink();
+  document.title = `${t('Checkout')} · ${document.querySelector('.name')?.textContent ?? ''}`;
   show('turn', t('One moment'));
   try {
     const read = () => readSale(query.get('sale') ?? '');
     const sale = await (query.has('paid') ? read() : whenAvailable(read));
     view.picture = sale.picture ?? '';
+    if (sale.course) showWayBack(sale.course.is_series ? t('Back to the course') : t('Back'), sale.course.url);
+    else showWayBack(t('Go to the home page'), sale.site_url);
     await new BuyPage(sale).start(handedOver);
   } catch (e) {
     const paid = query.get('paid');
     // A restored origin may not know the sale, and still fulfils its orders.
-    if (paid) return new Checkouts('').follow(paid);
+    if (paid) return new Checkouts().follow(paid);
     const again = { label: 'Try again', action: 'retry', run: () => location.reload() };
     if (e instanceof Problem && e.status === 404) show('no', t('This link no longer works'));
     else show('no', t('Something went wrong'), choices([again]));

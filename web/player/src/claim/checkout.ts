@@ -2,7 +2,8 @@
 import { Api, type Plan } from '../api/api';
 import { t } from '../lang';
 import type { Choice } from '../ui/choice';
-import { video } from './link';
+import { cameFrom, video } from './link';
+import { notePurchase, type Payment, type Purchase, sums } from './paid';
 import { choices, lostLink, note, show, toAccountPage } from './view';
 
 export interface Price {
@@ -20,6 +21,9 @@ export interface Sale {
   contract: string;
   picture?: string;
   prices: Price[];
+  /** What the pass opens, and the way back to it. */
+  course?: { title: string; url: string; count: number; duration_seconds?: number; cover?: string; is_series: boolean };
+  site_url?: string;
   now: string;
   sold_out?: boolean;
   paused?: boolean;
@@ -42,6 +46,7 @@ interface Receipt {
   state: 'unpaid' | 'paid' | 'fulfilled' | 'unfulfilled' | 'refunded' | 'disputed';
   link_secret?: string;
   duplicate?: boolean;
+  payment?: Payment;
 }
 
 interface Kept {
@@ -60,7 +65,7 @@ const within = 30_000; // ms; the origin waits for Stripe
 const call = <T>(verb: string, body: object): Promise<T> => api.call('POST', `/v1/checkouts${verb}`, body, within);
 
 export const readSale = (sale: string, recipient = {}): Promise<Sale> =>
-  call(':readSale', { sale, ...(video && { video }), ...recipient });
+  call(':readSale', { sale, ...cameFrom, ...recipient });
 
 const stored = 'streamgate:checkouts';
 const mostKept = 20;
@@ -101,10 +106,14 @@ function showDuplicate(link: string | undefined): void {
 }
 
 export class Checkouts {
-  constructor(
-    private readonly contract: string,
-    private readonly hasAccounts = false,
-  ) {}
+  private readonly contract: string;
+  private readonly hasAccounts: boolean;
+
+  /** A restored origin may not know the sale. */
+  constructor(private readonly sale?: Sale) {
+    this.contract = sale?.contract ?? '';
+    this.hasAccounts = !!sale?.email_login;
+  }
 
   private last(): Kept | undefined {
     return load().find((k) => k.contract === this.contract);
@@ -126,7 +135,7 @@ export class Checkouts {
   async start(sale: string, recipient: object, replaces: string, byEmail: boolean): Promise<void> {
     const last = this.last();
     const earlier = last && !last.seen ? last.secret : '';
-    const request = { sale, video, earlier, ...(replaces && { replaces }), ...recipient };
+    const request = { sale, ...cameFrom, earlier, ...(replaces && { replaces }), ...recipient };
     const { url, secret } = await call<{ url?: string; secret: string }>('', request);
     keep({ contract: this.contract, secret, replaces, byEmail });
     // The page's policy allows no forms.
@@ -151,8 +160,22 @@ export class Checkouts {
     }
   }
 
+  /** A membership or a bundle is more than the course that the buyer came from. */
+  private purchase(payment: Payment): Purchase {
+    const { course, plans = [], pass_name: name = '' } = this.sale ?? {};
+    const plan = plans.find((p) => p.pass === this.contract.toLowerCase());
+    const isJustThat = !!course && !payment.every && !!plan && !plan.more_videos;
+    const isCourse = isJustThat && !!plan.opens_series;
+    return { payment, title: isJustThat ? course.title : name, isCourse, cover: course?.cover };
+  }
+
   /** Reports whether the wait is over. */
-  private conclude({ state, link_secret: link, duplicate }: Receipt, kept: Kept, patience: HTMLElement): boolean {
+  private conclude(
+    { state, link_secret: link, duplicate, payment }: Receipt,
+    kept: Kept,
+    patience: HTMLElement,
+  ): boolean {
+    const purchase = payment && this.purchase(payment);
     if (!link && ['unpaid', 'paid', 'unfulfilled'].includes(state)) {
       const late = t(
         'You have paid, but your pass is delayed. The seller has been told, and will send it or refund you.',
@@ -161,11 +184,12 @@ export class Checkouts {
       const title = state === 'unpaid' ? t('Confirming your payment') : t('Your pass is on its way');
       if (text !== patience.textContent || title !== document.querySelector('h1')?.textContent) {
         patience.textContent = text;
-        show('turn', title, patience);
+        show('turn', title, patience, ...(purchase ? [sums(purchase)] : []));
       }
       return false;
     }
     keep({ ...kept, seen: true });
+    if (link && purchase && !duplicate && ['paid', 'fulfilled'].includes(state)) notePurchase(link, purchase);
     if (duplicate) showDuplicate(link);
     else if (link) location.replace(linkTo(link));
     else if (state === 'fulfilled') showThanks(this.hasAccounts);

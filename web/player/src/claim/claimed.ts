@@ -5,6 +5,7 @@ import { endsSoon, neverEnds, validText } from '../pass/validity';
 import { planLinks } from '../pass/plans';
 import { canBeMended, isRunning, membershipText, otherPlans, portalChoice } from '../pass/price';
 import { fragmentFor } from '../passkey/known';
+import { picture } from '../shop/picture';
 import { short } from '../text/short';
 import { together } from '../text/words';
 import type { Choice } from '../ui/choice';
@@ -12,9 +13,10 @@ import { make } from '../ui/dom';
 import { addressForm, type Chosen, hasTyped, walletChoices } from './destination';
 import { accountFold, buyer } from './email';
 import { type Act, type Claim, passkeyOf, secret } from './link';
+import { otherDevices, purchaseOf, sums } from './paid';
 import { domainOf, moveChoices, moveTo } from './passkey';
 import { showStranded } from './stranded';
-import { choices, fold, linkToCopy, lostLink, note, secondary, show, toAccountPage, view } from './view';
+import { choices, fold, linkToCopy, lostLink, note, secondary, show, showDone, toAccountPage, view } from './view';
 
 export function showClaimed(c: Claim, act: Act): void {
   if (c.gone) {
@@ -39,21 +41,30 @@ export function showClaimed(c: Claim, act: Act): void {
   const onlyHere = t(
     'This passkey does not sync, so it may work only on this device. To watch elsewhere, move the pass to another passkey, such as one on your phone.',
   );
-  show(
-    'in',
-    c.pass_name,
-    note(whereItIs(c)),
-    ...(c.ends_at && !c.ended && !c.membership ? validity(c, c.ends_at) : []),
-    ...course(c),
-    ...(c.ends_at && !c.ended && c.membership ? validity(c, c.ends_at) : []), // watching comes first
-    ...(c.in_account && !isInOtherAccount(c) ? [secondary([toAccountPage])] : []),
-    ...((c.free && !c.in_account) || view.triesElsewhere ? [linkToCopy()] : []),
-    ...(c.device_bound ? [make('p', { class: 'notice' }, onlyHere)] : []),
+  const purchase = isInOtherAccount(c) ? undefined : purchaseOf(secret());
+  const ends = c.ends_at && !c.ended ? validity(c, c.ends_at) : [];
+  const moves = [
     ...(domain && c.email_login ? [accountFold(c, act)] : []),
     ...(domain ? [toPasskey(c, domain, act)] : []),
     ...(domain && !c.no_resale ? [toWallet(act)] : []),
+  ];
+  const isMoving = moves.some((one) => one.hasAttribute('open'));
+  const content = [
+    ...(c.membership ? [] : ends),
+    ...firstVideo(c, purchase && (purchase.cover ?? c.videos[0]?.poster)),
+    ...(c.membership ? ends : []), // watching comes first
+    ...(purchase ? [sums(purchase, c.in_account ? buyer.account?.email : '')] : []),
+    ...(purchase && c.in_account ? [otherDevices()] : []),
+    ...otherVideos(c),
+    ...(c.in_account && !isInOtherAccount(c) ? [secondary([toAccountPage])] : []),
+    ...((c.free && !c.in_account) || view.triesElsewhere ? [linkToCopy()] : []),
+    ...(c.device_bound ? [make('p', { class: 'notice' }, onlyHere)] : []),
+    ...(purchase && moves.length > 0 ? [fold(t('More options'), isMoving, ...moves)] : moves),
     ...(c.passkey && !c.free ? lostLink() : []),
-  );
+  ];
+
+  if (purchase) showDone(purchase.isCourse ? t('The course is yours') : t('Thank you'), whereItIs(c), ...content);
+  else show('in', c.pass_name, note(whereItIs(c)), ...content);
 }
 
 /** On a shared computer, the device may be signed in to somebody else's. */
@@ -72,19 +83,26 @@ const link = (c: Claim, label: string, action: string, url: string): Choice => (
   run: () => undefined,
 });
 
-/** The first video as the one main button, and then the others in their order. */
-function course(c: Claim): HTMLElement[] {
-  const [first, ...rest] = c.videos;
+/** The one main button, perhaps below a picture. */
+function firstVideo(c: Claim, cover: string | undefined): HTMLElement[] {
+  const [first] = c.videos;
   if (!first) return [note(t('Its videos will appear here once they are published.'))];
-  const start = link(c, t('Watch “{title}”', { title: first.title }), 'watch', first.url);
-  if (rest.length === 0) return [choices([start])];
+
+  const start = choices([link(c, t('Watch “{title}”', { title: first.title }), 'watch', first.url)]);
+  return [cover ? make('div', { class: 'panel covered' }, picture('cover', cover), start) : start];
+}
+
+function otherVideos(c: Claim): HTMLElement[] {
+  const rest = c.videos.slice(1);
+  if (rest.length === 0) return [];
+
   const items = rest.map((v, i) => {
     const beginsCourse = v.course && v.course !== c.videos[i]?.course;
     const title = make('a', { href: hrefOf(c, v.url), dir: 'auto' }, v.title);
     return make('li', {}, ...(beginsCourse ? [make('b', { dir: 'auto' }, v.course ?? '')] : []), title);
   });
   const home = c.home_url ? [link(c, t('All your videos'), 'home', c.home_url)] : [];
-  return [choices([start, ...home]), make('ol', { class: 'course', 'aria-label': t('More videos') }, ...items)];
+  return [secondary(home), make('ol', { class: 'course', 'aria-label': t('More videos') }, ...items)];
 }
 
 /** A member's link goes with them to this origin's own prices, and to no other page. */

@@ -37,7 +37,7 @@ export interface Claim extends Credential {
   replaces?: boolean;
   not_moved?: boolean;
   /** In the order of their courses. `course` is the title of a series. */
-  videos: { title: string; url: string; course?: string }[];
+  videos: { title: string; url: string; course?: string; poster?: string }[];
   ends_at?: string;
   ended?: boolean;
   /** Its holder has passed it on. */
@@ -76,6 +76,12 @@ export const secret = (): string => /[a-z2-7]*/.exec(location.hash.slice(1).toLo
 
 /** The video that the viewer came from, if any. */
 export const video = new URLSearchParams(location.search).get('video') ?? '';
+
+/** The series from whose page the buyer came. It proves that they have its link. */
+const series = new URLSearchParams(location.search).get('series') ?? '';
+
+/** Where a buyer came from, for requests and links. */
+export const cameFrom = { ...(video && { video }), ...(series && { series }) };
 
 /** Makes a request about the link. */
 export const ask = (verb: string, body: object = {}): Promise<Claim> =>

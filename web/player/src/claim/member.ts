@@ -1,6 +1,7 @@
 // A member on the page of a sale: they mend a payment, change plans or join again. Their link proves who they are.
 import { t } from '../lang';
-import { canBeMended, dayOf, isRunning, type Membership, membershipText, portalChoice, priceText } from '../pass/price';
+import { priceText } from '../pass/money';
+import { canBeMended, dayOf, isRunning, type Membership, membershipText, portalChoice } from '../pass/price';
 import { short } from '../text/short';
 import { together } from '../text/words';
 import { make } from '../ui/dom';

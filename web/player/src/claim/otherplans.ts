@@ -5,7 +5,7 @@ import { planURL, planWords } from '../pass/plans';
 import type { Choice } from '../ui/choice';
 import { make } from '../ui/dom';
 import type { Price, Sale } from './checkout';
-import { video } from './link';
+import { cameFrom } from './link';
 import { secondary } from './view';
 
 /** What a buyer must read before paying a price. */
@@ -21,16 +21,17 @@ export function caveatsOf({ videos, overlaps = [] }: Sale, price: Price): string
   return caveats;
 }
 
-export function otherPlansOf(sale: Sale): HTMLElement[] {
+/** `isListed` tells which plans the page shows already. */
+export function otherPlansOf(sale: Sale, isListed = (_: Plan) => false): HTMLElement[] {
   const { plans = [], prices, watch_url: watch, more_plans: hasMore } = sale;
   const passes = [...plans, { pass: sale.contract.toLowerCase() }]; // the heading names this one
   const link = (label: string, href: string | undefined): Choice[] =>
     href ? [{ label, action: 'other-plan', href, run: () => undefined }] : [];
-  const isElsewhere = (plan: Plan): boolean => !prices.some((p) => p.sale === plan.sale);
+  const isElsewhere = (plan: Plan): boolean => !isListed(plan) && !prices.some((p) => p.sale === plan.sale);
 
   const ways = plans
     .filter(isElsewhere)
-    .flatMap((plan) => link(planWords(plan, passes), planURL(plan, video) || watch));
+    .flatMap((plan) => link(planWords(plan, passes), planURL(plan, cameFrom.video, cameFrom.series) || watch));
   if (hasMore) ways.push(...link(t('See all plans'), watch));
   return ways.length > 0 ? [make('h2', {}, t('Other plans')), secondary(ways)] : [];
 }

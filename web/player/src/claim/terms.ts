@@ -1,50 +1,65 @@
-// What a buyer reads before paying: the prices, and what comes with the chosen one.
+// What a buyer reads before paying: the course, its plans, and what comes with the chosen one.
+import type { Plan } from '../api/api';
 import { t } from '../lang';
-import { century } from '../pass/ending';
-import { portalChoice, priceText } from '../pass/price';
-import { duration } from '../text/duration';
-import { together } from '../text/words';
+import { amountText } from '../pass/money';
+import { portalChoice } from '../pass/price';
+import { countText } from '../series/list';
+import { planList } from '../shop/planlist';
+import { paymentTerms, planRows } from '../shop/planrows';
+import { dotted, lengthText } from '../shop/texts';
 import { make } from '../ui/dom';
 import type { Price, Sale } from './checkout';
 import { caveatsOf } from './otherplans';
-import { note, secondary } from './view';
+import { secondary, showItem, view } from './view';
 
-/** `choose` is called with another of the sale's prices. */
-export function termsOf(sale: Sale, price: Price, choose: (price: Price) => void): HTMLElement[] {
-  const { prices, test, sold_out: soldOut } = sale;
-  const about = (p: Price): string => {
-    if (p.every) return t('Renews until you cancel.');
-    return p.lasts_seconds && p.lasts_seconds < century
-      ? t('One payment, valid for {time}.', { time: duration(p.lasts_seconds) })
-      : t('One payment. It does not expire.');
-  };
+const notice = (text: string): HTMLElement => make('p', { class: 'notice' }, text);
 
-  const option = (p: Price): HTMLElement => {
-    const radio = make('input', { type: 'radio', name: 'price', value: p.sale });
-    radio.checked = p === price;
-    radio.addEventListener('change', () => {
-      choose(p);
-      document.querySelector<HTMLElement>('input:checked')?.focus();
-    });
-    return make('label', {}, radio, make('span', {}, make('b', {}, priceText(p)), ' ', about(p)));
-  };
+/** Shows the page below what is being bought. */
+export function showSale({ course, pass_name: name }: Sale, ...content: Node[]): void {
+  const src = course?.cover ?? (view.picture && `data:image/jpeg;base64,${view.picture}`);
+  const detail = dotted(course?.is_series && countText(course.count, true), lengthText(course?.duration_seconds));
+  showItem(src, course?.title ?? name, detail, ...content);
+}
 
-  const bound = sale.email_login ? t('It cannot be resold.') : t('It stays on your passkey, and cannot be resold.');
-  const remarks = together(
-    price.no_resale ? bound : '',
-    t('The seller can take the pass back, for example after a refund.'),
+/** The prices of this pass, among those of the other passes that open the buyer's video. */
+function cardPlansOf({ plans = [], prices, contract, pass_name }: Sale): Plan[] {
+  const pass = contract.toLowerCase();
+  const isOwn = (plan: Plan): boolean => prices.some((p) => p.sale === plan.sale);
+  const listed = plans.filter((plan) => plan.kind === 'card' && (isOwn(plan) || plan.pass !== pass));
+  const unlisted = prices.filter((p) => !listed.some((plan) => plan.sale === p.sale));
+  return [
+    ...listed,
+    ...unlisted.map((p): Plan => ({ ...p, kind: 'card', pass, pass_name, sufficient: !p.insufficient })),
+  ];
+}
+
+/** `choose` is called with the id of another price. */
+export function termsOf(sale: Sale, price: Price, choose: (sale: string) => void): HTMLElement[] {
+  const { course } = sale;
+  const rows = planRows(cardPlansOf(sale), course && { isSeries: course.is_series, count: course.count });
+  const total = make(
+    'div',
+    { class: 'item total' },
+    make('div', {}, make('b', {}, t('Total today')), make('small', {}, paymentTerms(price))),
+    make('b', {}, amountText(price.price)),
   );
+
   const paysElsewhere = sale.overlaps?.some((o) => o.renews);
   return [
-    ...caveatsOf(sale, price).map((text) => make('p', { class: 'notice' }, text)),
+    ...caveatsOf(sale, price).map(notice),
     ...(paysElsewhere ? [secondary(portalChoice(sale))] : []),
-    ...(test ? [make('p', { class: 'notice' }, t('This is a test. No real money is paid.'))] : []),
-    ...(soldOut
-      ? [make('p', { class: 'notice' }, t('The passes are sold out. Only former members can join again.'))]
-      : []),
-    prices.length > 1
-      ? make('div', { class: 'prices', role: 'radiogroup', 'aria-label': t('Price') }, ...prices.map(option))
-      : make('p', {}, make('b', { class: 'price' }, priceText(price)), ' ', about(price)),
-    note(remarks),
+    ...(sale.test ? [notice(t('This is a test. No real money is paid.'))] : []),
+    ...(sale.sold_out ? [notice(t('The passes are sold out. Only former members can join again.'))] : []),
+    planList(rows, price.sale, (plan) => choose(plan.sale ?? '')),
+    total,
   ];
+}
+
+/** Nobody who buys for an email address expects to resell. */
+export function smallPrint(sale: Sale, price: Price): HTMLElement[] {
+  const isBound = price.no_resale && !sale.email_login;
+  return [
+    ...(isBound ? [t('It stays on your passkey, and cannot be resold.')] : []),
+    t('The seller can take the pass back, for example after a refund.'),
+  ].map((text) => make('small', { class: 'centre' }, text));
 }

@@ -1,7 +1,9 @@
 // The frame of the claim page: the pass's picture and name, what went wrong, and the parts below them.
 import { t } from '../lang';
+import { picture } from '../shop/picture';
 import { button, type Choice } from '../ui/choice';
 import { el, make } from '../ui/dom';
+import { icon } from '../ui/icon';
 
 /** What stays on the page from one state to the next. */
 export const view = {
@@ -50,13 +52,43 @@ export const toAccountPage: Choice = {
   run: () => undefined,
 };
 
-export function show(sign: '' | 'none' | 'in' | 'no' | 'turn', title: string, ...rest: Node[]): void {
-  const top =
-    view.picture && sign !== 'no' && sign !== 'turn'
-      ? make('img', { class: 'picture', alt: '', src: `data:image/jpeg;base64,${view.picture}` })
-      : make('span', { class: `ring big ${sign}`, 'aria-hidden': 'true' });
-  const heading = make('h1', { tabindex: '-1', dir: 'auto' }, title);
+type Sign = '' | 'in' | 'no' | 'turn' | 'mail' | 'laptop';
+
+function signOf(sign: Sign): HTMLElement[] {
+  if (sign === 'no' || sign === 'turn') return [make('span', { class: `ring big ${sign}`, 'aria-hidden': 'true' })];
+  if (sign === 'mail' || sign === 'laptop') return [make('span', { class: 'sign' }, icon(sign))];
+  if (view.picture) return [make('img', { class: 'picture', alt: '', src: `data:image/jpeg;base64,${view.picture}` })];
+  return sign === 'in' ? [tick()] : [];
+}
+
+const tick = (): HTMLElement => make('span', { class: 'sign done' }, icon('tick'));
+
+const headingOf = (title: string): HTMLElement => make('h1', { tabindex: '-1', dir: 'auto' }, title);
+
+function draw(top: HTMLElement[], rest: Node[]): void {
   const alert = view.problem ? [make('p', { class: 'error', role: 'alert' }, view.problem)] : [];
-  el('main').replaceChildren(...(sign === 'none' ? [] : [top]), heading, ...alert, ...rest);
-  heading.focus();
+  el('main').replaceChildren(...top, ...alert, ...rest);
+  el('main').querySelector('h1')?.focus();
+}
+
+export function show(sign: Sign | 'none', title: string, ...rest: Node[]): void {
+  draw([...(sign === 'none' ? [] : signOf(sign)), headingOf(title)], rest);
+}
+
+function drawBeside(left: HTMLElement, title: string, detail: string, rest: Node[]): void {
+  draw([make('div', { class: 'item' }, left, make('div', {}, headingOf(title), make('small', {}, detail)))], rest);
+}
+
+/** Shows a page whose heading stands beside a small picture. */
+export const showItem = (src: string, title: string, detail: string, ...rest: Node[]): void =>
+  drawBeside(picture('thumb', src), title, detail, rest);
+
+export const showDone = (title: string, detail: string, ...rest: Node[]): void =>
+  drawBeside(tick(), title, detail, rest);
+
+export function showWayBack(label: string, href: string | undefined): void {
+  const back = el<HTMLAnchorElement>('back');
+  back.hidden = !href;
+  back.href = href ?? '';
+  back.textContent = label;
 }

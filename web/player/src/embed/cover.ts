@@ -10,6 +10,7 @@ import { words } from '../api/errors';
 import { spoken, t, translated } from '../lang';
 import type { Host } from '../host';
 import { askForPrices, offerText } from '../pass/plans';
+import { isSoldByCard } from '../shop/bycard';
 import { audienceText } from '../pass/rule';
 import { addStyle, type Screen } from '../ui/screen';
 import { openEarly, type Startup } from '../session/startup';
@@ -128,9 +129,9 @@ function showCover(screen: Screen, facts: VideoFacts, poster: string, mayWatch: 
 }
 
 /** The title, who may watch, and what a pass costs or where to get one. */
-function coverText({ title, gate, offer }: VideoFacts, mayWatch: boolean): HTMLElement[] {
-  const how = mayWatch ? '' : offerText(offer);
-  return [make('b', {}, title), make('span', {}, audienceText(gate)), ...(how ? [make('span', {}, how)] : [])];
+function coverText(facts: VideoFacts, mayWatch: boolean): HTMLElement[] {
+  const lines = [isSoldByCard(facts) ? '' : audienceText(facts.gate), mayWatch ? '' : offerText(facts.offer)];
+  return [make('b', {}, facts.title), ...lines.filter(Boolean).map((line) => make('span', {}, line))];
 }
 
 /** Why the facts did not load. The browser hides the answer from sites that the creator does not allow. */

@@ -5,6 +5,8 @@ import { t } from '../lang';
 import { currentSale, pay } from '../pass/pay';
 import { type Checkout, pause, slowText } from '../pass/purchase';
 import type { Wallet } from '../signin/wallets';
+import { salesOf } from '../pass/offertexts';
+import type { Library } from './library';
 import type { Say } from './passes';
 
 export interface Shop {
@@ -14,6 +16,25 @@ export interface Shop {
   sales(): Promise<SaleOffer[]>;
   /** Whether the pass has arrived, as of the last call of `sales`. */
   hasArrived(): boolean;
+}
+
+export function shopFor(sale: SaleOffer, account: string, wallet: Shop['wallet']): Shop {
+  let library: Library | undefined;
+  const isSold = (s: { chain: number; contract: string }): boolean =>
+    s.chain === sale.chain && s.contract === sale.pass;
+  return {
+    account,
+    wallet,
+    async sales() {
+      const resp = await request('GET', '/v1/library');
+      if (!resp.ok) throw await problemOf(resp);
+
+      library = (await resp.json()) as Library;
+      if (library.passes.some((p) => isSold(p) && p.partial)) throw new Error('the sales were not read');
+      return library.passes.flatMap((p) => salesOf(p) ?? []);
+    },
+    hasArrived: () => !!library?.passes.some((p) => isSold(p) && !p.ended),
+  };
 }
 
 const mostChecks = 40;

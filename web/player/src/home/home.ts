@@ -1,26 +1,26 @@
 // The home page: the viewer's passes and courses, the videos that creators list, and where the viewer stopped.
 import { Api, Problem, problemOf, request } from '../api/api';
+import { patiently } from '../browser/patiently';
 import { linked, notedAccount, known } from '../passkey/known';
 import type { Library } from './library';
-import type { HomeLogin } from './login';
+import type { HomeLogin, SignInFacts } from './login';
 import { type Listed, type Opening, type Shown, type Site, type Viewer, arrange } from './list';
 import type { Offers } from './offers';
-import { type Buy, showPasses } from './passes';
-import { el, make } from '../ui/dom';
+import { showAccount } from './header';
+import type { Buy } from './passes';
+import { el } from '../ui/dom';
 import * as view from './view';
-import { t, translate, translated } from '../lang';
-import { salesOf } from '../pass/offertexts';
+import { translate, translated } from '../lang';
 import type { Choice } from '../ui/screen';
 import { mergeSeen, seen } from '../playback/seen';
 import { forgetVisits } from '../playback/settings';
-import { followPromotions, type Promotion } from '../shop/promotion';
-import { emailAccount } from '../signin/emailstate';
+import type { Promotion } from '../shop/promotion';
 import { together } from '../text/words';
-import { short } from '../text/short';
 import { askEarly, type HomeStartup, pageSize } from './startup';
 import { home } from './texts';
 
 const again = 5_000; // ms until a list that failed is requested again
+const offersWithin = 1_000; // ms
 const most = 500; // videos
 const longestTimer = 86_400_000; // ms; much longer ones fire at once
 
@@ -30,6 +30,7 @@ class HomePage {
   private site: Site = {};
   private enter: Promise<HomeLogin> | undefined;
   private offers: Offers | undefined;
+  private passes: typeof import('./passes') | undefined;
   private viewer: Viewer | undefined;
   private asked = 0; // only the latest answer is used
   private timer = 0;
@@ -43,13 +44,16 @@ class HomePage {
     view.wait();
     const demo = this.api.demo(early.demo).catch(() => null);
     const login = import('./login');
-    void followPromotions('', (all) => this.showOffers(all));
+    const passes = patiently(() => import('./passes')).then((m) => (this.passes = m));
+    const offers = this.followOffers();
     await this.list(early.list);
-    this.enter = Promise.all([login, demo]).then(([m, d]) => m.homeLogin(this.api, d, this.site, () => void this.refresh()));
+    this.enter = Promise.all([login, demo]).then(([m, d]) => m.homeLogin(this.api, d, this.signInFacts(), () => void this.refresh()));
+    el('sign-in').addEventListener('click', () => void this.enter?.then((e) => e.open()));
     el('sign-out').addEventListener('click', () => void this.signOut());
     window.addEventListener('pageshow', (e) => e.persisted && void this.recheck()); // back from a video
     const { asked } = this;
-    const viewer = await this.ask(early);
+    const [viewer] = await Promise.all([this.ask(early), passes]);
+    if (viewer === 'nobody' && this.videos.length > 0) await offers;
     if (this.asked !== asked) return; // an email's login has arrived meanwhile
     this.draw(viewer);
     if (isOtherThanLinked(viewer)) void this.enter.then((e) => e.open());
@@ -58,7 +62,31 @@ class HomePage {
     else if (typeof viewer === 'object' && viewer.library?.passes.some((p) => p.partial)) await this.recheck();
   }
 
-  /** Adds what the site sells. The page does not wait for that, because prices come from a chain. */
+  /** Resolves once a stranger's page can be drawn without its top changing. Prices on a chain may follow later. */
+  private followOffers(): Promise<void> {
+    return new Promise((done) => {
+      setTimeout(done, offersWithin);
+      import('../shop/promotion').then(
+        (m) => m.followPromotions('', (all) => this.showOffers(all).then(done)),
+        () => done(),
+      );
+    });
+  }
+
+  /** The ways to sign in follow from what the listed videos need. */
+  private signInFacts(): SignInFacts {
+    const gated = this.videos.filter((v) => !v.gate.public);
+    const page = this;
+    return {
+      ...this.site,
+      for_wallets: gated.some((v) => v.for_wallets),
+      get offer() {
+        const plans = page.offers?.promotions.flatMap((p) => p.plans ?? []) ?? [];
+        return { plans: gated.every((v) => v.by_card) ? plans : plans.filter((plan) => plan.kind !== 'card') };
+      },
+    };
+  }
+
   private async showOffers(promotions: Promotion[]): Promise<void> {
     if (promotions.length === 0 && !this.offers) return;
     const code = await import('./offers').catch(() => undefined);
@@ -66,7 +94,7 @@ class HomePage {
 
     this.offers ??= new code.Offers();
     this.offers.promotions = promotions;
-    if (this.viewer) this.offers.show(this.viewer);
+    if (this.viewer) this.draw(this.viewer);
   }
 
   /** Gets the list again, with the names of passes that the edge was still reading. */
@@ -138,16 +166,14 @@ class HomePage {
     if (this.buying) return;
     const page = arrange(this.videos, viewer, seen, this.site);
     const account = typeof viewer === 'object' ? viewer : undefined;
-    const signIn = (label: string): Choice => ({ label, action: 'sign-in', main: true, run: () => void this.enter?.then((e) => e.open()) });
-    view.say(page.state, branded(page, this.site), page.signIn ? [signIn(page.state === 'signed-out' ? home.signIn : home.otherAccount)] : []);
+    const signIn = (label: string): Choice => ({ label, action: 'sign-in', main: !el('offers').classList.contains('leading'), run: () => void this.enter?.then((e) => e.open()) });
     view.show(page);
     this.viewer = viewer;
     this.offers?.show(viewer);
-    showPasses(page.passes ?? [], account && !account.passkey ? this.buyFor(account.wallet) : undefined);
-    el('who').textContent = account?.passkey ? t('Signed in') : ((account && short(account.wallet)) ?? '');
-    const accountPage = this.site.account_page;
-    if (accountPage && account && emailAccount().toLowerCase() === account.wallet.toLowerCase())
-      el('who').replaceChildren(make('a', { href: accountPage }, t('Your account')));
+    const choices = page.signIn && !hasBand() ? [signIn(page.state === 'signed-out' ? home.signIn : home.otherAccount)] : [];
+    view.say(page.state, branded(page, this.site), choices);
+    this.passes?.showPasses(page.passes ?? [], account && !account.passkey ? this.buyFor(account.wallet) : undefined);
+    showAccount(account?.wallet ?? '', { accountPage: this.site.account_page, offersSignIn: hasBand() });
     el('sign-out').hidden = viewer === 'nobody';
     if (typeof viewer !== 'object') el('links').hidden = true;
     else void import('./links').then((m) => m.showLinks(this.api)).catch(() => undefined); // the page is complete without them
@@ -161,20 +187,9 @@ class HomePage {
 
   private buyFor(account: string): Buy {
     return async (sale, say) => {
-      let library: Library | undefined;
-      const isSold = (s: { chain: number; contract: string }): boolean => s.chain === sale.chain && s.contract === sale.pass;
-      const shop = {
-        account,
-        wallet: async () => (await this.enter)?.walletOf(account),
-        async sales() {
-          library = await get<Library>('/v1/library');
-          if (library.passes.some((p) => isSold(p) && p.partial)) throw new Error('the sales were not read');
-          return library.passes.flatMap((p) => salesOf(p) ?? []);
-        },
-        hasArrived: () => !!library?.passes.some((p) => isSold(p) && !p.ended),
-      };
+      const wallet = async () => (await this.enter)?.walletOf(account);
       this.buying = true;
-      const arrived = await import('./buy').then((m) => m.buy(shop, sale, say)).finally(() => (this.buying = false));
+      const arrived = await import('./buy').then((m) => m.buy(m.shopFor(sale, account, wallet), sale, say)).finally(() => (this.buying = false));
       if (arrived) await this.recheck();
     };
   }
@@ -187,11 +202,15 @@ class HomePage {
   }
 }
 
+/** On the band of a site that sells, signing in moves to the header. */
+const hasBand = (): boolean => el('hello').classList.contains('night');
+
 /** Greets a stranger with the site's name and its words, which the edge has put into the page. */
 function branded(page: Shown, { partial }: Site): { title: string; text: string } {
   const meta = (name: string): string => document.querySelector<HTMLMetaElement>(`meta[name=${name}]`)?.content ?? '';
   if (page.state !== 'signed-out' && page.state !== 'empty') return page;
   const about = meta('description') && together(meta('description'), partial ? home.partial : '');
+  if (hasBand()) return { title: meta('application-name') || location.hostname, text: about };
   return { title: meta('application-name') || page.title, text: about || page.text };
 }
 
@@ -214,5 +233,6 @@ if (logo) void import('../ui/logo').then((m) => m.showLogo(logo));
 
 // The edge makes two more pages from this one.
 const { page } = document.body.dataset;
-if (page) void import('../series/page').then((m) => (page === 'series' ? m.showSeries() : m.showMissing()));
+if (page === 'series') void patiently(() => import('../series/page')).then((m) => new m.SeriesPage().run());
+else if (page) void import('./missing').then((m) => m.showMissing());
 else void new HomePage().run();

@@ -1,9 +1,8 @@
 // A customer's library: their passes, and the courses that those open. Pure: no DOM, no network.
 import type { PlanList, SaleLists, SaleOffer } from '../api/api';
-import { t } from '../lang';
 import type { Membership } from '../pass/price';
 import { finished, type Seen, type StoredPosition } from '../playback/seen';
-import { type Episode, progressOf, seriesPath } from '../series/list';
+import { type Episode, numberText, progressOf, seriesPath } from '../series/list';
 import { startsText } from '../upcoming/starts';
 import type { List, Tile } from './tiles';
 import { home } from './texts';
@@ -26,6 +25,7 @@ export interface Course {
   series?: string;
   /** The videos are episodes. */
   in_order?: boolean;
+  by_card?: boolean;
   videos: Episode[];
 }
 
@@ -42,13 +42,14 @@ type SeenAt = (id: string) => Seen | undefined;
 
 function tileOf(course: Course, video: Episode, seenAt: SeenAt): Tile {
   const seen = video.upcoming ? undefined : seenAt(video.id);
-  const number = course.in_order && t('Episode {number}', { number: course.videos.indexOf(video) + 1 });
+  const number = course.in_order && numberText(course.videos.indexOf(video) + 1, course.by_card);
   const state = video.upcoming ? startsText(video) : seen && finished(seen) && home.seen;
   return { video, seen, note: [number, state].filter(Boolean).join(' · ') };
 }
 
 export const listOf = (course: Course, seenAt: SeenAt): List => ({
   title: course.title,
+  byCard: course.by_card,
   tiles: course.videos.map((v) => tileOf(course, v, seenAt)),
   ...(course.series && { page: seriesPath(course.series) }),
 });

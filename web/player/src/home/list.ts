@@ -10,6 +10,9 @@ import { together } from '../text/words';
 export interface Listed extends Pictured {
   created_at: string;
   gate: GateFacts & { public: boolean };
+  /** It is sold by card, and its gate names a token that only wallets can have. */
+  by_card?: boolean;
+  for_wallets?: boolean;
   /** `first` tells series apart. Without `id`, the series has no page that everybody may see. */
   series?: { id?: string; title: string; first: string; position: number };
 }
@@ -90,22 +93,28 @@ function withLibrary(videos: Listed[], viewer: Viewer, { passes, courses }: Libr
   return { state: 'signed-in', ...words, passes, goOn: next?.tile, starts: next?.when === 0, series, lists };
 }
 
+const isForCustomers = (v: Listed): boolean => !!v.by_card && !v.for_wallets;
+
 function arranged(videos: Listed[], viewer: Viewer, seenAt: SeenAt): Shown {
   if (videos.length === 0) return { state: 'empty', ...home.empty(), goOn: undefined, series: [], lists: [] };
   const openings = new Map(typeof viewer === 'object' ? viewer.videos.map((o) => [o.id, o]) : []);
   const opens = (v: Listed): Opening['opens'] => (v.gate.public ? 'yes' : (openings.get(v.id)?.opens ?? (viewer === 'nobody' ? 'no' : 'unknown')));
   const tiles = (which: Opening['opens'], note: (v: Listed, s: Seen | undefined) => string): Tile<Listed>[] =>
     videos.filter((v) => opens(v) === which).map((video) => ({ video, seen: seenAt(video.id), note: note(video, seenAt(video.id)) }));
-  const open = tiles('yes', (v, s) => (s && finished(s) ? home.seen : home.since(v.created_at)));
-  const closed = tiles('no', (v) => audienceText(v.gate));
-  const unknown = tiles('unknown', (v) => audienceText(v.gate));
+  const unwatched = (v: Listed): string => (v.by_card && v.gate.public ? home.free : home.since(v.created_at));
+  const open = tiles('yes', (v, s) => (s && finished(s) ? home.seen : unwatched(v)));
+  const needs = (v: Listed): string => (isForCustomers(v) ? home.forCustomers : audienceText(v.gate));
+  const closed = tiles('no', needs);
+  const unknown = tiles('unknown', needs);
+  const isShop = closed.length > 0 && closed.every(({ video }) => isForCustomers(video));
+  const otherPass = viewer === 'nobody' ? home.withPass : home.withOtherPass;
   const goOn = open.filter((t) => t.seen && !finished(t.seen)).sort((a, b) => (b.seen?.when ?? 0) - (a.seen?.when ?? 0))[0];
   const single = (t: Tile<Listed>): boolean => !t.video.series && t !== goOn;
   const series = bySeries(videos, [...open, ...unknown, ...closed]);
   const lists = [
     { title: viewer === 'nobody' || viewer === 'stale' ? home.openToAll : home.openToYou, tiles: open.filter(single) },
     { title: home.unknown, tiles: unknown.filter(single) },
-    { title: viewer === 'nobody' ? home.withPass : home.withOtherPass, tiles: closed.filter(single) },
+    { title: isShop ? home.more : otherPass, tiles: closed.filter(single) },
   ].filter((l) => l.tiles.length > 0);
   if (viewer === 'nobody') return { state: 'signed-out', ...home.signedOut(videos.length, closed.length), goOn, series, lists, signIn: closed.length > 0 };
   if (viewer === 'stale') return { state: 'stale', ...home.stale(), goOn, series, lists };
@@ -125,6 +134,7 @@ function bySeries(videos: Listed[], tiles: Tile<Listed>[]): List[] {
   const all = new Map(videos.flatMap(({ series: s }): [string, List][] => (s ? [[s.first, { title: s.title, tiles: [], ...(s.id && { page: seriesPath(s.id) }) }]] : [])));
   for (const t of tiles.sort((a, b) => (a.video.series?.position ?? 0) - (b.video.series?.position ?? 0))) {
     const list = all.get(t.video.series?.first ?? '');
+    if (list && t.video.by_card) list.byCard = true;
     if (list && (!list.page || list.tiles.length < mostEpisodes)) list.tiles.push(t);
   }
   return [...all.values()];

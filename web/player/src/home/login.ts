@@ -1,5 +1,5 @@
 // Signing in on the home page: the ways in are those of the player, without a video.
-import type { Api, DemoConfig } from '../api/api';
+import type { Api, DemoConfig, VideoFacts } from '../api/api';
 import { t } from '../lang';
 import type { Wallet } from '../signin/wallets';
 import { el, make } from '../ui/dom';
@@ -7,7 +7,6 @@ import { Login } from '../signin/login';
 import { type Choice, button } from '../ui/screen';
 import { Store } from '../state';
 import { noteEmailAccount } from '../signin/emailstate';
-import type { Site } from './list';
 import { home } from './texts';
 import { textOf } from '../card/texts';
 import type { Parts } from '../parts';
@@ -22,6 +21,9 @@ export interface HomeLogin {
   walletOf(account: string): Promise<Wallet | undefined>;
 }
 
+/** What decides the ways to sign in. */
+export type SignInFacts = Pick<VideoFacts, 'passkey_domain' | 'site_moved' | 'account_page' | 'for_wallets' | 'offer'>;
+
 function withFold(choices: Choice[]): HTMLElement[] {
   const shown = choices.filter((c) => !c.folded).map(button);
   const folded = choices.filter((c) => c.folded).map(button);
@@ -30,8 +32,16 @@ function withFold(choices: Choice[]): HTMLElement[] {
 }
 
 /** `changed` is called after the viewer has signed in, or out. */
-export function homeLogin(api: Api, demo: DemoConfig | null, site: Site, changed: () => void): HomeLogin {
-  const passkeys = { passkey_domain: site.passkey_domain, site_moved: site.site_moved, account_page: site.account_page };
+export function homeLogin(api: Api, demo: DemoConfig | null, site: SignInFacts, changed: () => void): HomeLogin {
+  const { passkey_domain, site_moved, account_page, for_wallets } = site;
+  const facts = {
+    ...{ id: '', title: '', duration_seconds: 0, gate: { words: '', rule: {}, contracts: [] } },
+    ...{ passkey_domain, site_moved, account_page, for_wallets },
+    // It may arrive later. Nothing is bought here, so the sales are left out.
+    get offer() {
+      return { plans: site.offer?.plans ?? [] };
+    },
+  };
   const store = new Store();
   const panel = el('enter');
   const close = (): void => {
@@ -40,7 +50,7 @@ export function homeLogin(api: Api, demo: DemoConfig | null, site: Site, changed
   };
   const cancel = (): void => {
     panel.hidden = true;
-    el('buttons').querySelector('button')?.focus();
+    (el('sign-in').hidden ? el('buttons').querySelector('button') : el('sign-in'))?.focus();
   };
   const away: Choice = { label: home.cancel, action: 'cancel', run: cancel };
   store.listen((now) => {
@@ -63,7 +73,7 @@ export function homeLogin(api: Api, demo: DemoConfig | null, site: Site, changed
     },
     player: { forget: () => undefined },
     session: { leave: () => undefined, open: async () => close(), events: undefined },
-    about: { demo, facts: { id: '', title: '', duration_seconds: 0, ...passkeys, gate: { words: '', rule: {}, contracts: [] } } },
+    about: { demo, facts },
   };
   const login: Login = new Login(parts as unknown as Parts, () => undefined);
   login.start(new AbortController().signal);

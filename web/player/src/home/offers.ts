@@ -1,6 +1,8 @@
 // What the home page sells: at the top for strangers, and below the videos for customers.
-import { seriesPath } from '../series/list';
-import { type Promotion, titleOf, waysToBuy } from '../shop/promotion';
+import { t } from '../lang';
+import { seriesPath, watchPath } from '../series/list';
+import { cardPlans } from '../shop/bycard';
+import { type Promotion, waysToBuy } from '../shop/promotion';
 import { showcase } from '../shop/showcase';
 import { el } from '../ui/dom';
 import type { Viewer } from './list';
@@ -21,7 +23,9 @@ export class Offers {
     const isCustomer = !!account?.library?.passes.length || this.promotions.some((p) => own.has(p.video ?? ''));
     const wanted = viewer === 'stale' ? [] : this.promotions.filter((p) => (p.video ? !own.has(p.video) : !isCustomer));
     const leads = wanted.length > 0 && !isCustomer && el('go-on').hidden;
-    if (leads) el('buttons').firstElementChild?.classList.remove('main');
+    el('hello').classList.toggle('night', leads && viewer === 'nobody');
+    el('offers').classList.toggle('leading', leads);
+    removeTiles(wanted);
 
     const drawn = JSON.stringify([wanted, leads]);
     if (drawn === this.drawn) return; // a trailer may be playing
@@ -32,11 +36,23 @@ export class Offers {
   }
 }
 
+/** A video that is an offer by itself needs no tile as well. */
+function removeTiles(offers: Promotion[]): void {
+  const paths = offers.flatMap((p) => (p.video && (p.total ?? p.count) === 1 ? [watchPath(p.video)] : []));
+  for (const tile of el('lists').querySelectorAll('.tile')) {
+    if (!paths.includes(tile.getAttribute('href') ?? '')) continue;
+
+    const section = tile.closest('section');
+    tile.parentElement?.remove();
+    if (!section?.querySelector('.tile')) section?.remove();
+  }
+}
+
 function draw(promotion: Promotion, hasMain: boolean): HTMLElement {
   const choices = waysToBuy(promotion).map((way) => ({ ...way, main: hasMain && !!way.main }));
   if (promotion.series) {
-    const href = seriesPath(promotion.series);
-    choices.push({ label: home.allEpisodes, action: 'series', href, main: false, run: () => undefined });
+    const label = cardPlans(promotion).length > 0 ? t('See the course') : home.allEpisodes;
+    choices.push({ label, action: 'series', href: seriesPath(promotion.series), main: false, run: () => undefined });
   }
-  return showcase({ title: titleOf(promotion), promotion, choices });
+  return showcase(promotion, choices);
 }

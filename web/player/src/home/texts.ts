@@ -58,6 +58,15 @@ export const home = {
   get withPass() {
     return t('For holders of a pass');
   },
+  get forCustomers() {
+    return t('For customers');
+  },
+  get free() {
+    return t('Free');
+  },
+  get more() {
+    return t('More videos');
+  },
   get withOtherPass() {
     return t('With another pass');
   },

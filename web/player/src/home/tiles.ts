@@ -7,6 +7,7 @@ export interface Pictured {
   title: string;
   duration_seconds: number;
   poster?: string;
+  blurred?: boolean;
 }
 
 export interface Tile<V = Pictured> {
@@ -20,4 +21,6 @@ export interface List {
   tiles: Tile[];
   /** The page with all of them. */
   page?: string;
+  /** It is a course, and has lessons. */
+  byCard?: boolean | undefined;
 }

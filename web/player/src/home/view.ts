@@ -6,7 +6,7 @@ import type { List, Tile } from './tiles';
 import { type Choice, button } from '../ui/choice';
 import { t } from '../lang';
 import { home } from './texts';
-import { watchPath } from '../series/list';
+import { posterOf, watchPath } from '../series/list';
 
 const bones = 6;
 
@@ -29,8 +29,9 @@ export function wait(): void {
 export function show(s: Shown): void {
   const place = s.goOn?.seen;
   const stopped = place && home.stopped(clock(place.at), (place.of - place.at) / 60);
-  feature(s.goOn && { ...s.goOn, note: stopped ?? s.goOn.note }, s.starts ? t('Start watching') : home.goOn);
-  el('lists').replaceChildren(...s.series.map(section), ...s.lists.map(section));
+  const isSignedIn = s.state === 'signed-in';
+  feature(s.goOn && { ...s.goOn, note: stopped ?? s.goOn.note }, s.starts ? t('Start watching') : home.goOn, isSignedIn);
+  el('lists').replaceChildren(...[...s.series, ...s.lists].map((list) => section(list, isSignedIn)));
 }
 
 export function clear(): void {
@@ -38,26 +39,31 @@ export function clear(): void {
   el('lists').replaceChildren();
 }
 
-function section({ title, tiles, page }: List): HTMLElement {
-  const all = page ? [make('a', { href: page, 'aria-label': `${home.allEpisodes}: ${title}` }, home.allEpisodes)] : [];
-  return make('section', {}, make('header', {}, make('h2', { dir: 'auto' }, title), ...all), make('ul', { class: 'tiles' }, ...tiles.map((t) => make('li', {}, tile(t)))));
+function section({ title, tiles, page, byCard }: List, isSignedIn: boolean): HTMLElement {
+  const label = byCard ? t('All lessons') : home.allEpisodes;
+  const all = page ? [make('a', { href: page, 'aria-label': `${label}: ${title}` }, label)] : [];
+  const items = tiles.map((one) => make('li', {}, tile(one, isSignedIn)));
+  return make('section', {}, make('header', {}, make('h2', { dir: 'auto' }, title), ...all), make('ul', { class: 'tiles' }, ...items));
 }
 
-export function tile(t: Tile, href = watchPath(t.video.id)): HTMLElement {
-  return make('a', { class: 'tile', href }, poster(t, 'lazy'), make('h3', {}, t.video.title), make('p', {}, t.note));
+function tile(t: Tile, isSignedIn: boolean): HTMLElement {
+  const href = watchPath(t.video.id);
+  return make('a', { class: 'tile', href }, poster(t, 'lazy', isSignedIn), make('h3', {}, t.video.title), make('p', {}, t.note));
 }
 
-/** Shows the video to watch now, or none. `above` stands above its title. */
-export function feature(t: Tile | undefined, label: string, href = watchPath(t?.video.id ?? ''), above = ''): void {
+/** Shows the video to watch now, or none. */
+function feature(t: Tile | undefined, label: string, isSignedIn: boolean): void {
   el('go-on').hidden = !t;
   if (!t) return;
-  const words = make('div', {}, ...(above ? [make('small', {}, above)] : []), make('h2', {}, t.video.title), make('p', {}, t.note), make('a', { class: 'button main', href }, label));
-  el('go-on').replaceChildren(make('a', { href, tabindex: '-1', 'aria-hidden': 'true' }, poster(t, 'eager')), words);
+  const href = watchPath(t.video.id);
+  const words = make('div', {}, make('h2', {}, t.video.title), make('p', {}, t.note), make('a', { class: 'button main', href }, label));
+  el('go-on').replaceChildren(make('a', { href, tabindex: '-1', 'aria-hidden': 'true' }, poster(t, 'eager', isSignedIn)), words);
 }
 
-function poster({ video, seen }: Tile, loading: 'lazy' | 'eager'): HTMLElement {
+function poster({ video, seen }: Tile, loading: 'lazy' | 'eager', isSignedIn: boolean): HTMLElement {
   const out = make('span', { class: 'poster' });
-  if (video.poster) out.append(make('img', { src: video.poster, alt: '', loading, decoding: 'async' }));
+  const src = posterOf(video, isSignedIn);
+  if (src) out.append(make('img', { alt: '', loading, decoding: 'async', src }));
   if (video.duration_seconds > 0) out.append(make('span', { class: 'length' }, clock(video.duration_seconds)));
   if (seen) {
     const done = make('i');

@@ -4,6 +4,7 @@ import { t } from '../lang';
 import { duration } from '../text/duration';
 import type { Choice } from '../ui/choice';
 import { century } from './ending';
+import { amountText } from './money';
 import { openSales, priceOf, termsText } from './offertexts';
 
 /** The plans of an offer. During a rollout, an older edge may answer, with only a link and sales. */
@@ -26,13 +27,14 @@ export const isEnough = ({ plans }: PlanList, sale: PublicSale): boolean =>
 export const withCaveat = (text: string, list: PlanList, sale: PublicSale): string =>
   isEnough(list, sale) ? text : `${text} · ${t('not enough by itself')}`;
 
-function actionOf({ kind, url = '', words, price = '', every }: Plan): string {
+function actionOf({ kind, url = '', words, price: amount = '', every }: Plan): string {
   if (kind === 'link') {
     const host = url.split(/[/?#]/)[2] ?? '';
     return words ? `${words} (${host})` : t('Get a pass at {host}', { host });
   }
 
-  if (price.startsWith('0 ')) return t('Get it for free');
+  if (amount.startsWith('0 ')) return t('Get it for free');
+  const price = kind === 'card' ? amountText(amount) : amount;
   const join = every === 'year' ? t('Join for {price} a year', { price }) : t('Join for {price} a month', { price });
   return every ? join : t('Buy for {price}', { price });
 }
@@ -54,20 +56,25 @@ export function planWords(plan: Plan, all: Pick<Plan, 'pass'>[]): string {
     .join(' · ');
 }
 
-/** Where a plan leads. The page for cards checks that it still opens the video, and leads the buyer back to that. */
-export const planURL = ({ kind, url = '' }: Plan, video?: string): string =>
-  kind === 'card' && video ? `${url}&video=${encodeURIComponent(video)}` : url;
+/** Where a plan leads. The checkout makes sure that it still opens the video, and leads the buyer back to that. */
+export function planURL({ kind, url = '' }: Plan, video?: string, series?: string): string {
+  const from = new URLSearchParams({ ...(video && { video }), ...(series && { series }) }).toString();
+  return kind === 'card' && from ? `${url}&${from}` : url;
+}
+
+/** Whether this code runs on one of our pages, and not in a player on another site. */
+const isOwnPage = (): boolean => new URL(import.meta.url).origin === location.origin;
 
 /** The buttons of the plans that have a page of their own: prices by card, and other shops. */
-export function planLinks(offer: Offer | undefined, action: string, video?: string): Choice[] {
+export function planLinks(offer: Offer | undefined, action: string, video?: string, series?: string): Choice[] {
   const all = plansOf(offer);
   return all
     .filter((plan) => plan.url)
     .map((plan) => ({
       label: planWords(plan, all),
       action: plan.kind === 'card' ? `${action}:${plan.sale}` : action,
-      href: planURL(plan, video),
-      newTab: true,
+      href: planURL(plan, video, series),
+      newTab: plan.kind !== 'card' || !isOwnPage(),
       run: () => undefined,
     }));
 }

@@ -1,7 +1,8 @@
-// Prices by card, and what a member reads about their payments.
+// What a member reads about their payments.
 import { spoken, t } from '../lang';
 import type { Choice } from '../ui/choice';
 import { dateOf } from './ending';
+import { priceText } from './money';
 
 /** The payments that renew a pass. */
 export interface Membership {
@@ -12,19 +13,6 @@ export interface Membership {
   paid_until: string;
   portal_url?: string;
   invoice_url?: string;
-}
-
-/** An amount as the origin writes it, "9.50 EUR", as the reader does. The code stays, because many currencies use $. */
-export function amountText(text: string): string {
-  const [amount = '', currency = ''] = text.split(' ');
-  const digits = amount.includes('.') ? 2 : 0;
-  return `${Number(amount).toLocaleString(spoken(), { minimumFractionDigits: digits })} ${currency}`;
-}
-
-export function priceText({ price, every }: { price: string; every?: string | undefined }): string {
-  const amount = { price: amountText(price) };
-  if (!every) return amount.price;
-  return every === 'month' ? t('{price} a month', amount) : t('{price} a year', amount);
 }
 
 const hasCardFailed = (m: Partial<Membership>): boolean =>

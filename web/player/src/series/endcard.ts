@@ -3,12 +3,13 @@ import { t } from '../lang';
 import type { Parts } from '../parts';
 import { playsForAll } from '../pass/rule';
 import { isPreview } from '../preview/id';
+import { cardPlans } from '../shop/bycard';
 import { contentsOf, type Promotion, termsOf, promotionsAt, titleOf, waysToBuy } from '../shop/promotion';
 import { button } from '../ui/choice';
 import { make } from '../ui/dom';
 import { startsText } from '../upcoming/starts';
 import css from './endcard.css?inline';
-import { type Episode, watchPath } from './list';
+import { type Episode, posterOf, watchPath } from './list';
 import { type Place, placeOf } from './place';
 
 const countFrom = 10; // seconds until the next episode starts
@@ -55,7 +56,7 @@ class EndCard {
     if (!screen.video.ended || this.signal.aborted) return;
     this.close();
     if (promotion) this.showOffer(promotion);
-    else if (place?.next) this.showNext(place.next, place.id);
+    else if (place?.next) this.showNext(place.next, place);
   }
 
   /** The offer waits while free episodes follow each other. */
@@ -63,7 +64,7 @@ class EndCard {
     const { api, id } = this.parts;
     if (place?.next && (await api.video(place.next.id).then(playsForAll, () => false))) return undefined;
     const ask = (query: Record<string, string>): Promise<Promotion[]> =>
-      promotionsAt(api.url(`/v1/offers?${new URLSearchParams(query)}`));
+      promotionsAt(api.url(`/v1/offers?${new URLSearchParams(query)}`)).then((all) => all.filter((p) => !p.held));
     // Other sites get an answer only to a request that names a video which they may show.
     const [own] = await ask({ video: id });
     // Whoever has the link of the series may be led further than the video alone allows.
@@ -72,9 +73,9 @@ class EndCard {
   }
 
   private showOffer(promotion: Promotion): void {
-    const ways = waysToBuy(promotion, (path) => this.parts.api.url(path), !this.watchPage);
+    const ways = waysToBuy(promotion, { url: (path) => this.parts.api.url(path), newTab: !this.watchPage });
     const close = { label: t('Close'), action: 'close-offer', run: () => this.close() };
-    this.open(t('Get a pass'), undefined, [
+    this.open(cardPlans(promotion).length > 0 ? titleOf(promotion) : t('Get a pass'), undefined, [
       make('h2', { dir: 'auto' }, titleOf(promotion)),
       make('p', {}, contentsOf(promotion)),
       ...termsOf(promotion),
@@ -87,7 +88,7 @@ class EndCard {
    * The watch page goes to the next episode after a countdown. A player on another site only links to it, because that
    * site chose this video and may not be allowed to show the next.
    */
-  private showNext(next: Episode, series: string | undefined): void {
+  private showNext(next: Episode, { id: series, by_card: byCard }: Place): void {
     const href = this.parts.api.url(watchPath(next.id, series));
     const counts = this.watchPage && !next.upcoming;
     const when = make('p', counts ? { role: 'timer' } : {}, next.upcoming ? startsText(next) : '');
@@ -95,8 +96,9 @@ class EndCard {
     const label = counts ? t('Play now') : t('Open the episode');
     const go = button({ label, action: 'next', href, newTab: !this.watchPage, main: true, run });
     const cancel = button({ label: counts ? t('Cancel') : t('Close'), action: 'cancel-next', run });
-    this.open(t('Next episode'), next.poster, [
-      make('p', {}, t('Next episode')),
+    const heading = byCard ? t('Next lesson') : t('Next episode');
+    this.open(heading, posterOf(next, this.watchPage), [
+      make('p', {}, heading),
       make('h2', { dir: 'auto' }, next.title),
       when,
       make('div', { class: 'choices' }, go, cancel),

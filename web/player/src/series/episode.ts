@@ -5,8 +5,9 @@ import { t, translated } from '../lang';
 import { fetchSeen, finished, seen } from '../playback/seen';
 import { clock } from '../text/clock';
 import { el, make } from '../ui/dom';
+import { icon } from '../ui/icon';
 import { startsText } from '../upcoming/starts';
-import { type Episode, seriesPath, watchPath } from './list';
+import { type Episode, numberText, posterOf, seriesPath, watchPath } from './list';
 import { type Place, placeOf } from './place';
 
 let named = false;
@@ -17,23 +18,45 @@ export async function nameSeries(api: Api, id: string): Promise<void> {
   named = true;
   const [place] = await Promise.all([placeOf(api, id), translated(), import('./line.css')]);
   if (!place) return;
+
+  const where = { number: place.position, count: place.count };
+  const position = place.by_card ? t('Lesson {number} of {count}', where) : t('Episode {number} of {count}', where);
+  const next = place.by_card ? t('Next lesson') : t('Next episode');
   const line = make(
     'nav',
     { id: 'series', 'aria-label': t('Series') },
     place.id
       ? make('a', { href: seriesPath(place.id), dir: 'auto' }, place.title)
       : make('b', { dir: 'auto' }, place.title),
-    make('span', {}, t('Episode {number} of {count}', { number: place.position, count: place.count })),
-    ...(place.next ? [make('a', { href: watchPath(place.next.id, place.id), rel: 'next' }, t('Next episode'))] : []),
+    make('span', {}, position),
+    ...(place.next ? [make('a', { href: watchPath(place.next.id, place.id), rel: 'next' }, next)] : []),
   );
   el('title').after(line);
-  await fetchSeen();
-  listEpisodes(place, id);
+
+  const isSignedIn = await fetchSeen();
+  listEpisodes(place, id, isSignedIn);
+  if (!isSignedIn) afterSignIn(() => listEpisodes(place, id, true));
+}
+
+/** Calls back once, when a viewer who was refused has got the picture. */
+function afterSignIn(then: () => void): void {
+  const end = new AbortController();
+  let wasStopped = document.body.dataset.state !== 'active';
+  const changed = (): void => {
+    const isActive = document.body.dataset.state === 'active';
+    wasStopped ||= !isActive;
+    if (!isActive || !wasStopped) return;
+
+    end.abort();
+    then();
+  };
+  document.addEventListener('streamgate:state', changed, { signal: end.signal });
 }
 
 function listEpisodes(
-  { id: series, nearby: episodes = [], nearby_from: from = 1, count }: Place,
+  { id: series, nearby: episodes = [], nearby_from: from = 1, count, by_card: byCard }: Place,
   playing: string,
+  isSignedIn: boolean,
 ): void {
   if (episodes.length < 2) return;
   const row = (episode: Episode, i: number): HTMLElement =>
@@ -43,24 +66,30 @@ function listEpisodes(
       make(
         'a',
         { href: watchPath(episode.id, series), ...(episode.id === playing && { 'aria-current': 'page' }) },
-        make('span', {}, ...(episode.poster ? [make('img', { src: episode.poster, alt: '', loading: 'lazy' })] : [])),
+        thumbnail(posterOf(episode, isSignedIn)),
         make('b', { dir: 'auto' }, episode.title),
-        make('small', {}, noteOf(episode, from + i)),
+        make('small', {}, noteOf(episode, numberText(from + i, byCard))),
+        ...(episode.free ? [] : [icon('lock')]),
       ),
     );
   const list = make('ol', {}, ...episodes.map(row));
-  const panel = make('nav', { id: 'episodes', class: 'panel', 'aria-label': t('Episodes') });
-  panel.append(make('h2', {}, t('Episodes')), list);
-  if (series && count > episodes.length) panel.append(make('a', { href: seriesPath(series) }, home.allEpisodes));
+  const title = byCard ? t('Lessons') : t('Episodes');
+  const panel = make('nav', { id: 'episodes', class: 'panel', 'aria-label': title }, make('h2', {}, title), list);
+  const all = byCard ? t('All lessons') : home.allEpisodes;
+  if (series && count > episodes.length) panel.append(make('a', { href: seriesPath(series) }, all));
+  document.getElementById('episodes')?.remove();
   el('demo').after(panel);
   // Unlike scrollIntoView, this leaves the page where it is.
   const current = list.querySelector<HTMLElement>('[aria-current]');
   list.scrollTop = (current?.offsetTop ?? 0) - (current?.offsetHeight ?? 0);
 }
 
-function noteOf(episode: Episode, number: number): string {
+const thumbnail = (src: string | undefined): HTMLElement =>
+  make('span', {}, ...(src ? [make('img', { alt: '', loading: 'lazy', src })] : []));
+
+function noteOf(episode: Episode, number: string): string {
   const place = seen(episode.id);
   const length = episode.duration_seconds > 0 && clock(episode.duration_seconds);
   const state = episode.upcoming ? startsText(episode) : place && finished(place) ? home.seen : length;
-  return [t('Episode {number}', { number }), state].filter(Boolean).join(' · ');
+  return [number, state].filter(Boolean).join(' · ');
 }

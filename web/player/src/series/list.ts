@@ -1,4 +1,5 @@
 // The episodes of a series, and where a viewer continues. Pure: no DOM, no network.
+import { t } from '../lang';
 import type { GateFacts } from '../pass/rule';
 import { finished, type Seen } from '../playback/seen';
 import type { Upcoming } from '../upcoming/starts';
@@ -8,6 +9,12 @@ export interface Episode extends Upcoming {
   title: string;
   duration_seconds: number;
   poster?: string;
+  /** The poster is a frame that was blurred. */
+  blurred?: boolean;
+  summary?: string;
+  captions?: boolean;
+  /** Set in lists that have no gates. */
+  free?: boolean;
   gate?: GateFacts;
 }
 
@@ -16,6 +23,20 @@ export const seriesPath = (id: string): string => `/series/${encodeURIComponent(
 /** The page of a video. With `series`, the viewer stays in that series whatever its visibility. */
 export const watchPath = (id: string, series?: string): string =>
   `/watch/${encodeURIComponent(id)}${series ? `?series=${encodeURIComponent(series)}` : ''}`;
+
+/** A video's picture. For a viewer who is signed in, the edge decides whether it is sharp. */
+export function posterOf(video: Pick<Episode, 'id' | 'poster' | 'blurred'>, isSignedIn: boolean): string | undefined {
+  return video.blurred && isSignedIn ? `/v1/videos/${encodeURIComponent(video.id)}/thumbnail.jpg` : video.poster;
+}
+
+export const isFreeEpisode = ({ free, gate }: Episode): boolean => !!free || !!gate?.public;
+
+/** Such as "Episode 2". A series that is sold by card is a course, and has lessons. */
+export const numberText = (number: number, byCard: boolean | undefined): string =>
+  byCard ? t('Lesson {number}', { number }) : t('Episode {number}', { number });
+
+export const countText = (n: number, byCard: boolean | undefined): string =>
+  byCard ? t('{n} lessons', { n }) : t('{n} episodes', { n });
 
 export interface Progress {
   /** How many episodes were watched to the end. */

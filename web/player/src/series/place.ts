@@ -12,10 +12,12 @@ export interface Place {
   /** The episodes around the video. The first has the position `nearby_from`. Edges of release 0.4 send none. */
   nearby?: Episode[];
   nearby_from?: number;
+  first_free?: { id: string; position: number };
+  by_card?: boolean;
 }
 
 /** The series whose page the viewer came from. Other sites have queries of their own. */
-const cameFrom = (api: Api): string | undefined =>
+export const cameFrom = (api: Api): string | undefined =>
   (api.url('/') === `${location.origin}/` && new URLSearchParams(location.search).get('series')) || undefined;
 
 export async function placeOf(api: Api, id: string): Promise<Place | undefined> {

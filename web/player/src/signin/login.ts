@@ -14,6 +14,7 @@ import { openSales } from '../pass/offertexts';
 import { PasskeyError, signInAdvice } from '../passkey/error';
 import { anyPasskey, expected, type Hint, known, linked, noteAccount, notedAccount, passOver } from '../passkey/known';
 import { passkeyDomain, signWithPasskey } from '../passkey/way';
+import { madeFor } from '../shop/bycard';
 import { isTV } from '../ui/tv';
 import { arrange, type Situation } from './arrange';
 import { emailAccount, noteEmailAccount } from './emailstate';
@@ -117,6 +118,7 @@ export class Login {
       knowsEmail: !!emailAccount() && !link,
       free: isRefused ? [] : freePasses(this.parts), // a refusal has its own
       sells: !isRefused && openSales(about.facts.offer).length > 0 && !about.facts.offer?.plans?.some((p) => p.kind === 'card'),
+      madeFor: location.hash === '#wallet' ? 'wallets' : madeFor(about.facts), // as the page of their pass says
       copyLink: copyLink(this.parts),
       lost: lostPasskey(this.parts),
     });

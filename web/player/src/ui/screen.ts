@@ -135,7 +135,7 @@ export class Screen {
 
   /** Changes the text of one of the overlay's buttons. */
   relabel(action: string, label: string): void {
-    const b = this.overlay.querySelector(`[data-action="${action}"]`) ?? document.querySelector(`#what-now [data-action="${action}"]`);
+    const b = this.overlay.querySelector(`[data-action="${action}"]`) ?? document.querySelector(`:is(#what-now, #locked) [data-action="${action}"]`);
     if (b) b.textContent = say(label);
   }
 }

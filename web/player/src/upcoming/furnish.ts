@@ -1,7 +1,8 @@
-// Adds a calendar file to the waiting room, and a picture if the video has no poster.
+// Adds a calendar file to the waiting room, links to its description, and a picture if the video has no poster.
 import type { Api } from '../api/api';
 import { t } from '../lang';
 import { placeOf } from '../series/place';
+import { linked } from '../text/prose';
 import { button } from '../ui/choice';
 import { make } from '../ui/dom';
 import { isTV } from '../ui/tv';
@@ -14,8 +15,16 @@ interface Announcement {
   publish_at?: string;
 }
 
-/** `ways` has the room's buttons. It leaves the room when that is drawn again. */
-export async function furnish(room: HTMLElement, ways: HTMLElement, api: Api, video: Announcement): Promise<void> {
+interface Room {
+  room: HTMLElement;
+  /** Has the room's buttons. It leaves the room when that is drawn again. */
+  ways: HTMLElement;
+  description: HTMLElement;
+}
+
+export async function furnish({ room, ways, description }: Room, api: Api, video: Announcement): Promise<void> {
+  description.replaceChildren(...linked(description.textContent ?? ''));
+
   if (video.publish_at && !isTV()) {
     const href = api.url(`/v1/videos/${encodeURIComponent(video.id)}/calendar.ics`);
     const add = button({ label: t('Add to calendar'), action: 'calendar', href, run: () => undefined });

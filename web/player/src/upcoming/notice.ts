@@ -5,6 +5,7 @@ import { button } from '../ui/choice';
 import { el, make } from '../ui/dom';
 import { spoken, t } from '../lang';
 import { audienceText } from '../pass/rule';
+import { isSoldByCard } from '../shop/bycard';
 import { type Page, type Store, upcoming } from '../state';
 import { TrailerOffer } from '../trailer/offer';
 import type { FilmPlayer } from '../trailer/play';
@@ -36,7 +37,7 @@ export class Notice {
   private readonly element = make('div', { id: 'notice', part: 'notice' });
   private readonly heading = make('h2', { part: 'title' });
   private readonly timer = make('p', { role: 'timer', part: 'countdown' });
-  private readonly description = make('p', { dir: 'auto' });
+  private readonly description = make('p', { class: 'described', dir: 'auto' });
   private readonly step = make('div', { class: 'choices', role: 'status' });
   private readonly screen: Screen;
   private readonly api: Api;
@@ -91,7 +92,7 @@ export class Notice {
     tick();
     if (this.drawn === JSON.stringify(facts)) return false;
     this.drawn = JSON.stringify(facts);
-    const audience = facts.gate ? audienceText(facts.gate) : '';
+    const audience = facts.gate && !isSoldByCard(facts) ? audienceText(facts.gate) : '';
     const ways = make('div', { class: 'ways' }, this.step, this.trailer.element);
     this.show(
       facts.poster,
@@ -107,7 +108,7 @@ export class Notice {
       ways,
     );
     void import('./furnish').then(
-      (m) => m.furnish(this.element, ways, this.api, facts),
+      (m) => m.furnish({ room: this.element, ways, description: this.description }, this.api, facts),
       () => undefined, // the countdown works without that
     );
     void this.trailer.offer(facts.trailer);

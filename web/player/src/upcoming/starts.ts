@@ -1,15 +1,12 @@
 // When an announced video starts, in words, and when to ask the edge about it.
 import { clock } from '../text/clock';
-import { spoken, t } from '../lang';
+import { locale, spoken, t } from '../lang';
 
 /** The fields of an announced video. It has no `publish_at` if that time has passed and it is not ready. */
 export interface Upcoming {
   upcoming?: boolean;
   publish_at?: string;
 }
-
-/** The viewer's variant of the page's language, which decides between 18:00 and 6:00 PM. */
-const locale = (): string => navigator.languages.find((l) => l.split('-')[0] === spoken()) ?? spoken();
 
 /** Such as "Starts on 28 December, 18:00", in the viewer's time zone. */
 export function startsText({ publish_at }: Upcoming, now = Date.now()): string {

@@ -3,6 +3,7 @@ import type { VideoFacts } from '../api/api';
 import { el } from '../ui/dom';
 import { say, translate } from '../lang';
 import { audienceText } from '../pass/rule';
+import { isSoldByCard } from '../shop/bycard';
 
 /** Shows the page's text. It waits for the first frame, because its layout would delay it. */
 export function showWords(): void {
@@ -14,7 +15,7 @@ export const hasWords = (): boolean => !document.body.hasAttribute('data-wait');
 
 export function showVideo(v: VideoFacts): void {
   el('title').textContent = v.title;
-  el('rule').textContent = audienceText(v.gate);
+  el('rule').textContent = isSoldByCard(v) ? '' : audienceText(v.gate);
   document.title = `${v.title} · ${document.querySelector('.name')?.textContent ?? ''}`;
 }
 

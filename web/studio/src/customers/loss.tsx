@@ -1,7 +1,7 @@
 // Says what a change takes from paying customers, and offers to stop charging those who are left with nothing.
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { priceText } from '../../../player/src/pass/price';
+import { priceText } from '../passes/cardprices';
 import { call } from '../api';
 import { t } from '../lang';
 import type { Schemas } from '../passes/pass';

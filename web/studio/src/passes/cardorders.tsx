@@ -1,6 +1,6 @@
 // Orders that were paid by card: those of a customer's pass, and those that need attention.
 import type { JSX } from 'preact';
-import { amountText, priceText } from '../../../player/src/pass/price';
+import { amountText, priceText } from './cardprices';
 import { call } from '../api';
 import { sentence } from '../errors';
 import { day } from '../format';

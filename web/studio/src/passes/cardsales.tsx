@@ -1,7 +1,7 @@
 // The prices by card of a pass, with its income and its members.
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { amountText, priceText } from '../../../player/src/pass/price';
+import { amountText, priceText } from './cardprices';
 import { call } from '../api';
 import { sentence } from '../errors';
 import { number } from '../format';
