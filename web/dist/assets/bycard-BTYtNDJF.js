@@ -1,0 +1,1 @@
+var e=e=>e.kind===`coin`||e.kind===`token`,t=e=>e?.plans?.filter(e=>e.kind===`card`)??[],n=({offer:t,for_wallets:n})=>!!n||!!t?.missing_prices||!!t?.plans?.some(e),r=e=>!!e&&t(e.offer).length>0&&!n(e);function i(e){return n(e)?`wallets`:r(e)?`customers`:void 0}export{i,e as n,r,t};

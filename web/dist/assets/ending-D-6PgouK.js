@@ -1,1 +1,0 @@
-import{C as e,S as t}from"./base-BSM98X_T.js";var n=31536e5,r=e=>new Date(e).toLocaleString(t(),{dateStyle:`long`,timeStyle:`short`}),i=t=>e(`Your membership ended on {date}`,{date:r(t)}),a=()=>e(`To continue, ask whoever gave you the pass to renew it.`);export{a as i,r as n,i as r,n as t};

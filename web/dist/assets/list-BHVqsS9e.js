@@ -1,1 +1,0 @@
-var e=e=>`/series/${encodeURIComponent(e)}`,t=(e,t)=>`/watch/${encodeURIComponent(e)}${t?`?series=${encodeURIComponent(t)}`:``}`;export{t as n,e as t};

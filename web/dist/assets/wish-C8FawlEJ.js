@@ -1,1 +1,0 @@
-var e=`streamgate:buy`;function t(t,n){try{sessionStorage.setItem(e,JSON.stringify({video:t,sale:n,until:Date.now()+6e5}))}catch{}}function n(t){try{let n=JSON.parse(sessionStorage.getItem(e)??`null`);return sessionStorage.removeItem(e),n?.video===t&&Date.now()<n.until?n.sale:void 0}catch{return}}export{n,t};

@@ -1,1 +1,0 @@
-import{yn as e}from"./frame-BpfmW5Ce.js";var t=t=>/^[a-z]+ /.test(t)?e(t):t;export{t};
