@@ -185,6 +185,7 @@ class BuyPage {
     this.refusal = '';
     this.wantsAnother = false;
     view.problem = '';
+    view.picture = sale.picture ?? '';
     query.delete('member'); // of the other pass
   }
 

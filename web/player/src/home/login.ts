@@ -28,7 +28,10 @@ function withFold(choices: Choice[]): HTMLElement[] {
   const shown = choices.filter((c) => !c.folded).map(button);
   const folded = choices.filter((c) => c.folded).map(button);
   if (folded.length === 0) return shown;
-  return [...shown, make('details', {}, make('summary', {}, t('Other ways to sign in')), make('div', { class: 'buttons' }, ...folded))];
+  return [
+    ...shown,
+    make('details', {}, make('summary', {}, t('Other ways to sign in')), make('div', { class: 'buttons' }, ...folded)),
+  ];
 }
 
 /** `changed` is called after the viewer has signed in, or out. */
@@ -69,7 +72,8 @@ export function homeLogin(api: Api, demo: DemoConfig | null, site: SignInFacts, 
     store,
     screen: {
       showChoices: (all: Choice[]) => el('ways').replaceChildren(...withFold([...all, away])),
-      relabel: (action: string, label: string) => el('ways').querySelector(`[data-action="${action}"]`)?.replaceChildren(label),
+      relabel: (action: string, label: string) =>
+        el('ways').querySelector(`[data-action="${action}"]`)?.replaceChildren(label),
     },
     player: { forget: () => undefined },
     session: { leave: () => undefined, open: async () => close(), events: undefined },

@@ -15,6 +15,7 @@ import { canKeep, KeepChoice, tracingWarning, useRoomWarning } from '../video/ea
 import { NextFile } from '../video/replace';
 import type { SectionProps } from '../video/section';
 import { canBeCut, Frames } from './frames';
+import { useTrailerWarning } from './opening';
 
 export function Trim(part: SectionProps): JSX.Element {
   const { video: v } = part;
@@ -80,6 +81,7 @@ function Editor({ video: v, save, started }: SectionProps & { started: (record: 
   const [wantsToKeep, setWantsToKeep] = useState(true);
   const keeps = wantsToKeep && canKeep(v) && !dropPrevious;
   const roomWarning = useRoomWarning(v);
+  const trailerWarning = useTrailerWarning(v);
   const act = useAct();
   const [first, end] = [frames.typed(from), frames.typed(until)];
   const problem = problemOf(frames, first, end);
@@ -105,6 +107,7 @@ function Editor({ video: v, save, started }: SectionProps & { started: (record: 
       <p role="status" class={problem ? 'stop' : ''}>
         {problem || t('You keep {length} of {whole}. Captions and chapters move along.', kept)}
       </p>
+      {trailerWarning && !isAll && <p class="stop">{trailerWarning}</p>}
       <Choice
         on={dropPrevious}
         disabled={act.busy}

@@ -91,8 +91,6 @@ function Line({ order: o, changed, namesBuyer }: LineProps): JSX.Element {
     day(o.created_at),
     o.refunded && o.state !== 'refunded' && t('{amount} refunded', { amount: amountText(o.refunded) }),
     o.test && t('Test'),
-    o.id,
-    o.stripe_payment,
   ];
   return (
     <li class="pass-line" aria-busy={act.busy}>
@@ -134,6 +132,7 @@ function Line({ order: o, changed, namesBuyer }: LineProps): JSX.Element {
           </button>
         )}
       </div>
+      <p class="note pass-warning">{[o.id, o.stripe_payment].filter(Boolean).join(' · ')}</p>
       {o.detail && <p class="note">{sentence(o.detail)}</p>}
       <Fault error={act.error} />
     </li>

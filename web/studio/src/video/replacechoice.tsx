@@ -6,6 +6,7 @@ import { call } from '../api';
 import { Fault, focus } from '../ui/bits';
 import { Choose } from '../ui/files';
 import { list } from '../format';
+import { useTrailerWarning } from '../cut/opening';
 import { t } from '../lang';
 import { type Caption, duration } from '../types';
 import { metadataOf, type Options, UploadOptions } from '../upload/options';
@@ -34,6 +35,7 @@ export function ReplaceChoice({ video: v, save, busy }: SectionProps): JSX.Eleme
   const [wantsToKeep, setWantsToKeep] = useState(true);
   const keeps = wantsToKeep && canKeep(v);
   const roomWarning = useRoomWarning(v);
+  const trailerWarning = useTrailerWarning(v);
   const chapters = v.chapters ?? [];
   const start = (file: File): void => {
     setAsked(undefined);
@@ -44,7 +46,7 @@ export function ReplaceChoice({ video: v, save, busy }: SectionProps): JSX.Eleme
     const tracks =
       (await call<{ captions: Caption[] | null }>('GET', `/v1/videos/${v.id}/captions`)).captions?.length ?? 0;
     const length = tracks + chapters.length > 0 ? await lengthOf(file) : duration(v);
-    if (fits(length) && !v.traced && !roomWarning) start(file);
+    if (fits(length) && !v.traced && !roomWarning && !trailerWarning) start(file);
     else setAsked({ file, length, tracks });
   };
   if (!asked) {
@@ -96,6 +98,7 @@ export function ReplaceChoice({ video: v, save, busy }: SectionProps): JSX.Eleme
           <p>{t('Your chapters are kept. Check afterwards that they still fit.')}</p>
         )}
         {v.traced && <p>{tracingWarning(v, keeps)}</p>}
+        {trailerWarning && <p>{trailerWarning}</p>}
         {roomWarning && <p>{roomWarning}</p>}
         <KeepChoice video={v} on={keeps} disabled={busy} set={setWantsToKeep} />
         <div class="buttons">

@@ -1,1 +1,0 @@
-export{t as PassList}from"./list-JUyP19SZ.js";

@@ -1,1 +1,0 @@
-import{H as e,at as t,rt as n}from"./frame-DSWrUnmF.js";function r(r){let i=new Map(r.filter(e=>!e.pass_name).map(e=>[`${e.chain} ${e.contract}`,e])),a=t([...i.values()]);return t=>t.pass_name??n(a.find(n=>n&&n.chain===t.chain&&e(n.address,t.contract)),t.contract)}export{r as t};

@@ -1,1 +1,0 @@
-import{yn as e}from"./frame-DSWrUnmF.js";var t=t=>/^[a-z]+ /.test(t)?e(t):t;export{t};
