@@ -105,7 +105,7 @@ test('first visits, a refusal and playback log no error and no warning', async (
   page.on('console', (m) => ['error', 'warning'].includes(m.type()) && logged.push(`${m.text()} ${m.location().url}`));
   await page.goto(edge);
   await page.locator('a[href^="/series/"]').first().click();
-  await says(watch, 'Episodes');
+  await says(watch, '3 episodes');
   await watch.open(link);
   await watch.signInAs('bob');
   await says(watch, 'This wallet is not on the list');
