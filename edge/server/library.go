@@ -72,8 +72,12 @@ func (s *Server) library(w http.ResponseWriter, r *http.Request) error {
 	}{s.heldPasses(r, lib.Passes, viewer.Wallet), make([]courseFacts, len(lib.Courses)), positions, lib.Partial, lib.More}
 	for i, c := range lib.Courses {
 		out.Courses[i] = courseFacts{Title: c.Title, Series: c.Series, InOrder: c.InOrder, ByCard: c.ByCard}
-		for _, e := range c.Episodes {
-			out.Courses[i].Videos = append(out.Courses[i].Videos, episodeOf(e))
+		for j, e := range c.Episodes {
+			episode := episodeOf(e)
+			if c.Series != "" && j < len(c.Positions) {
+				episode.Position = c.Positions[j]
+			}
+			out.Courses[i].Videos = append(out.Courses[i].Videos, episode)
 		}
 	}
 	w.Header().Set("Cache-Control", "no-store")

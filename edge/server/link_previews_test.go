@@ -54,7 +54,7 @@ func TestPageOfACourseSellsItWithoutScripts(t *testing.T) {
 
 	got := h.do(c, "GET", "/series/course", "", "Accept-Language", "de-AT,en;q=0.5")
 	wantParts(t, got.body, `<html lang="de">`, `og:title" content="`+escaped+`"`,
-		`og:description" content="3 Lektionen · 79,50 EUR · `+escaped+` Tools"`,
+		`og:description" content="3 Lektionen · 79,50 EUR · `+escaped+`"`,
 		`og:image" content="https://edge.example/v1/series/course/cover.jpg"`,
 		`product:price:amount" content="79.50"`, `product:price:currency" content="EUR"`,
 		`<link rel="canonical" href="https://edge.example/series/course">`,

@@ -32,6 +32,7 @@ type episodeFacts struct {
 	Summary  string        `json:"summary,omitempty"`
 	Captions bool          `json:"captions,omitempty"`
 	Free     bool          `json:"free,omitempty"`
+	Position int           `json:"position,omitempty"` // only in the library
 	Gate     *gateInList   `json:"gate,omitempty"`
 	upcomingFacts
 }

@@ -53,7 +53,7 @@ type CoursePlace struct {
 	Linked bool `json:"linked,omitempty"`
 	// Title is empty if its videos do not name the series.
 	Title    string `json:"title,omitempty"`
-	Position int    `json:"position"`          // from 1
+	Position int    `json:"position"`          // on the series' page, from 1; release 0.5 counts drafts too
 	ByCard   bool   `json:"by_card,omitempty"` // as in PublicSeries
 }
 
@@ -76,9 +76,10 @@ type HeldPass struct {
 
 // Course is the videos of a series in order, or those of a pass that are in none. Its fields are safe for the viewer.
 type Course struct {
-	Title    string   // of the series, or else of the pass
-	Series   SeriesID // empty unless one of the videos leads to its page
-	InOrder  bool     // it is a series
-	ByCard   bool     // as in PublicSeries
-	Episodes []Episode
+	Title     string   // of the series, or else of the pass
+	Series    SeriesID // empty unless one of the videos leads to its page
+	InOrder   bool     // it is a series
+	ByCard    bool     // as in PublicSeries
+	Episodes  []Episode
+	Positions []int // of the episodes, on the page of Series
 }

@@ -44,12 +44,18 @@ func (c *Catalog) InCourseOrder(ctx context.Context, videos []Gated) ([]Placed, 
 	for _, s := range series {
 		hasUnlisted := slices.ContainsFunc(members[s.ID], func(m member) bool { return m.shown && !m.listed })
 		isCourse := c.isCourse(s.ID)
-		for i, m := range members[s.ID] {
+		position := 1
+		for _, m := range members[s.ID] {
+			at := position
+			if m.shown {
+				position++
+			}
+
 			v, wanted := left[m.id]
 			if !wanted {
 				continue
 			}
-			place := model.CoursePlace{Series: s.ID, Linked: s.Visibility.LinksFrom(m.listed, hasUnlisted), Position: i + 1}
+			place := model.CoursePlace{Series: s.ID, Linked: s.Visibility.LinksFrom(m.listed, hasUnlisted), Position: at}
 			place.ByCard = isCourse
 			if s.Visibility.Named() {
 				place.Title = s.Title

@@ -18,7 +18,9 @@ type Featured struct {
 	// Series has the page to go back to. If it is empty, Video has.
 	Series    model.SeriesID
 	Video     model.VideoID
-	HasPoster bool // Series has a cover, or else Video has a poster
+	HasPoster bool            // Series has a cover, or else Video has a poster
+	IsBlurred bool            // that picture is
+	Upcoming  *model.Upcoming // of a video that is sold by itself
 }
 
 // Featured returns what the buyer of a pass is about to buy: the series or the video that they come from, if the pass
@@ -84,6 +86,7 @@ func (c *Catalog) featuredSeries(ctx context.Context, id model.SeriesID) (Featur
 
 	out := Featured{Title: s.Title, IsSeries: true, Count: len(s.Episodes), Series: id}
 	out.HasPoster = s.Cover.Video != ""
+	out.IsBlurred = s.Cover.Blurred
 	for _, e := range s.Episodes {
 		out.Duration += e.Duration
 	}
@@ -108,11 +111,12 @@ func (c *Catalog) featuredFrom(ctx context.Context, v Gated, orItself bool) (out
 		out, err = c.featuredSeries(ctx, course.Series)
 		out.Series = ""
 	case orItself:
-		out = Featured{Title: v.Title, Count: 1, Duration: episodes[v.ID].Duration}
+		out = Featured{Title: v.Title, Count: 1, Duration: episodes[v.ID].Duration, Upcoming: episodes[v.ID].Upcoming}
 	}
 
 	out.Video = v.ID
 	out.HasPoster = episodes[v.ID].HasPoster
+	out.IsBlurred = episodes[v.ID].Blurred
 	return out, err
 }
 

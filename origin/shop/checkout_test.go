@@ -36,6 +36,24 @@ func TestBuyerWithTwoTabsPaysOnce(t *testing.T) {
 	})
 }
 
+func TestCheckoutOfAnAlternativePlanIsClosedUnlessItIsPaid(t *testing.T) {
+	simulate(t, setup{}, func(w *world) {
+		sale := w.sell("")
+		open, paid := w.checkout(sale), w.bought(sale)
+		for _, other := range []purchase{open, paid} {
+			next, err := w.try(cards.NewCheckout{Sale: sale, Alternative: other.Secret})
+			if err != nil || next.URL == "" {
+				w.t.Errorf("the next checkout: %+v, %v", next, err)
+			}
+		}
+
+		if w.stripe.Pay(open.URL, fakestripe.Buyer{}) == nil {
+			w.t.Error("the alternative can still be paid")
+		}
+		w.want(paid, cards.Fulfilled, 1)
+	})
+}
+
 func TestEarlierCheckoutIsClosedOnceHoweverOftenItIsNamed(t *testing.T) {
 	simulate(t, setup{}, func(w *world) {
 		sale := w.sell("")

@@ -55,7 +55,9 @@ async function thumbnailOn({ page }) {
 before(async () => {
   await shop.api('PUT', '/v1/cards', { key: 'rk_test_demo' });
   passes.course = await sell('Boats', 0, { price: '79 EUR' });
-  passes.club = await sell('Club', 30 * day, { price: '9.50 EUR', every: 'month' }, { price: '90 EUR', every: 'year' });
+  const forEver = { price: '199 EUR', lasts_seconds: 36_500 * day };
+  const renewing = [{ price: '9.50 EUR', every: 'month' }, { price: '90 EUR', every: 'year' }];
+  passes.club = await sell('Club', 30 * day, forEver, ...renewing);
 
   const description = 'Build a boat.\n\nSee https://yard.example/tools. <img src=x>\n\n- Draw a hull\n- Bend <i>oak</i>';
   const gate = { any: [rule('erc721', passes.course), rule('erc5643', passes.club)] };
@@ -65,7 +67,7 @@ before(async () => {
   command(demo, ['video', 'poster', third, '--reset']);
   await eventually('the edge has it all', async () => {
     const { offers } = await shop.call('GET', `${home}/v1/offers`);
-    return offers[0]?.count === 2 && (await factsOf(second)).offer?.plans.length === 3;
+    return offers[0]?.count === 2 && (await factsOf(second)).offer?.plans.length === 4;
   });
 });
 
@@ -139,6 +141,8 @@ step('a German reader’s plan carries over to the checkout, and her email is Ge
   await page.locator('[data-action="watch"]').click();
   await page.waitForURL(/\/watch\//);
   await member.watch.awaitState('active');
+  await page.reload();
+  await page.locator('#who', { hasText: 'Angemeldet' }).waitFor();
 });
 
 step('after a failed payment, the course and its lessons lead to her card, and sell nothing', async () => {
@@ -178,6 +182,27 @@ step('a former member is offered her plan again', async () => {
   }
 });
 
+step('a second plan in another tab closes the first, and a buyer who presses nothing more is signed in', async () => {
+  const { page, browser } = await newDevice();
+  await page.goto(coursePage);
+  await page.locator('#plans').getByRole('radio', { name: 'Yearly' }).check();
+  await page.locator('#plans .main').click();
+  await signIn(page, Inbox.at(demo, 'uwe@yard.example'));
+  await page.getByRole('button', { name: 'Pay' }).waitFor();
+
+  const tab = await browser.context.newPage();
+  const { offer } = await factsOf(second);
+  await tab.goto(`${offer.plans.find((plan) => plan.price === '79 EUR').url}&video=${second}`);
+  await tab.getByRole('button', { name: 'Continue to payment' }).click();
+  await tab.getByRole('button', { name: 'Pay' }).click();
+  await tab.getByRole('heading', { name: 'The course is yours' }).waitFor();
+
+  await page.reload();
+  await page.getByText('This page has expired').waitFor();
+  await page.goto(coursePage);
+  await page.locator('#go-on-here .main').waitFor();
+});
+
 step('an announced show sells its ticket', async () => {
   const ticket = await sell('Launch', 0, { price: '15 EUR' });
   const start = new Date(Date.now() + 3 * day * 1000).toISOString();
@@ -192,6 +217,29 @@ step('an announced show sells its ticket', async () => {
   await page.getByRole('link', { name: 'https://yard.example/ask' }).waitFor();
   assert.deepEqual(await actionsOn(page), ['Add to calendar', 'Buy for €15', 'Already bought it? Sign in']);
   await inspect(page, 'shop-show');
+
+  await page.getByRole('link', { name: 'Buy for €15' }).click();
+  await page.locator('.item', { hasText: /The launch.*Starts on/ }).waitFor();
+});
+
+step('no page promises all lessons for a plan that lacks one', async () => {
+  await shop.api('PATCH', `/v1/series/${demo.series}`, { gate: null });
+  await shop.api('PUT', `/v1/videos/${third}/gate`, rule('erc5643', passes.club));
+  const { page } = await newDevice();
+  await eventually('the home page has the price of the whole course', async () => {
+    await page.goto(home);
+    return /^€199 once/.test(await page.locator('.showcase .price').innerText());
+  });
+
+  await page.getByRole('link', { name: 'See the course' }).click();
+  await page.locator('.lessons li:last-child', { hasText: 'Not in every plan' }).waitFor();
+  await page.getByRole('radio', { name: 'Boats 1 video' }).check();
+  await page.locator('#plans').getByRole('link', { name: 'Buy for €79' }).click();
+  await page.getByText('This plan does not open every lesson').waitFor();
+
+  await buyer.page.goto(home);
+  await buyer.page.locator('.tile', { hasText: 'Steaming the ribs' }).getByText('Lesson 2').waitFor();
+  assert.equal(await buyer.page.getByRole('heading', { name: title, level: 2 }).count(), 1);
 });
 
 step('wallets stay in front beside another’s NFT, and beside a sale on the chain', async () => {
@@ -214,4 +262,5 @@ step('wallets stay in front beside another’s NFT, and beside a sale on the cha
   await shop.api('POST', `/v1/passes/${passes.course}/sales/${sale}:offer`);
   await eventually('the edge has the sale', async () => (await factsOf(third)).offer.sales?.length === 1);
   await offersWallets('a sale on the chain');
+  assert.deepEqual(await mainButtons(page), ['Buy for €79'], 'for a phone without a wallet');
 });

@@ -54,6 +54,7 @@ func (g *grouping) courses() []model.Course {
 		out[i] = model.Course{Title: cmp.Or(first.Title, one.passName), InOrder: first.Series != "", ByCard: first.ByCard}
 		for _, v := range one.videos {
 			out[i].Episodes = append(out[i].Episodes, v.Episode)
+			out[i].Positions = append(out[i].Positions, v.Course.Position)
 			if v.Course.Linked {
 				out[i].Series = v.Course.Series
 			}

@@ -20,6 +20,9 @@ import (
 // excerptLength is in characters. Messengers and search results show less.
 const excerptLength = 200
 
+// forEver is the longest validity. A pass that can expire is sold with it instead of none.
+const forEver = 100 * 365 * 24 * time.Hour
+
 // Price is a plan that opens a course or a video by itself.
 type Price struct {
 	Name     string // of the pass
@@ -33,12 +36,18 @@ type Price struct {
 
 // Prices returns the prices among some plans, the most telling first: by card before those on the chain, and a
 // purchase for ever before one that ends, and that before a membership. Among equals, the lowest amount is first.
+// If a price by card opens the whole series, those that open only a part are left out.
 func Prices(plans []model.OfferPlan) (out []Price) {
 	for _, p := range plans {
 		amount, currency, hasCurrency := strings.Cut(p.Price, " ")
 		price := Price{Name: p.PassName, Amount: amount, Currency: currency, ByCard: p.Kind == model.CardPlan,
 			Every: p.Every, Lasts: time.Duration(p.Lasts) * time.Second, URL: p.URL}
-		if p.Sufficient && hasCurrency && price.value() > 0 {
+		if price.Lasts >= forEver {
+			price.Lasts = 0
+		}
+
+		isOnlyAPart := !p.OpensSeries && slices.ContainsFunc(plans, opensCourse)
+		if p.Sufficient && !isOnlyAPart && hasCurrency && price.value() > 0 {
 			out = append(out, price)
 		}
 	}
@@ -48,6 +57,8 @@ func Prices(plans []model.OfferPlan) (out []Price) {
 	})
 	return out
 }
+
+func opensCourse(p model.OfferPlan) bool { return p.OpensSeries && p.Kind == model.CardPlan }
 
 // ByCard returns the first price by card, or false if there is none.
 func ByCard(prices []Price) (Price, bool) {

@@ -17,10 +17,14 @@ func TestSummaryNamesTheMostTellingPrice(t *testing.T) {
 	monthly, rental := card("9.50 EUR", "month", 0), card("20 EUR", "", 30*86400)
 	notEnough := model.OfferPlan{Kind: model.CardPlan, Price: "1 EUR"}
 
+	whole := card("120 EUR", "", 0)
+	whole.OpensSeries = true
 	for want, plans := range map[string][]model.OfferPlan{
 		"6 lessons · 79 EUR · Boats":             {token, monthly, card("100 EUR", "", 0), card("79 EUR", "", 0), rental},
 		"6 lessons · 20 EUR for 30 days · Boats": {monthly, rental},
 		"6 lessons · 9.50 EUR a month · Boats":   {token, notEnough, card("90 EUR", "year", 0), monthly},
+		"6 lessons · 70 EUR · Boats":             {card("109 EUR", "", 0), card("70 EUR", "", 100*365*86400)},
+		"6 lessons · 120 EUR · Boats":            {card("79 EUR", "", 0), whole},
 		"6 episodes · 5 USDC · Boats":            {token},
 		"6 episodes · Boats":                     {notEnough, {Kind: model.LinkPlan, Sufficient: true}},
 	} {

@@ -4,6 +4,7 @@ package title
 
 import (
 	"iter"
+	"regexp"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -203,10 +204,13 @@ func Short(s string, limit int) string {
 	return trim(s[:kept]) + "…"
 }
 
-// Excerpt returns the beginning of a description as one line of at most limit characters. It cuts between two words,
-// unless that would drop half of the text, as in scripts without spaces.
+var emptyLine = regexp.MustCompile(`\n\s*\n`)
+
+// Excerpt returns a description's first paragraph as one line of at most limit characters. It cuts between two
+// words, unless that would drop half of the text, as in scripts without spaces.
 func Excerpt(text string, limit int) string {
-	line := strings.Join(strings.Fields(text), " ")
+	paragraph := emptyLine.Split(strings.TrimSpace(text), 2)[0]
+	line := strings.Join(strings.Fields(paragraph), " ")
 	short := Short(line, limit)
 	if short == line {
 		return line

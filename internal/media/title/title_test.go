@@ -112,11 +112,11 @@ func TestShortTitlesEndWithAnEllipsis(t *testing.T) {
 
 func TestExcerptsEndAtAWord(t *testing.T) {
 	for text, want := range map[string]string{
-		"Oak\n\n and  ash":    "Oak and ash",
-		"Steam the oak ribs":  "Steam the…",
-		"Steam an oak or ash": "Steam an oak…",
-		"Oak, ash, mahogany":  "Oak, ash…",
-		"船 を作るための最初の一歩を学びます": "船 を作るための最初の一…",
+		"Oak\n and  ash\r\n\r\nElm": "Oak and ash",
+		"Steam the oak ribs":        "Steam the…",
+		"Steam an oak or ash":       "Steam an oak…",
+		"Oak, ash, mahogany":        "Oak, ash…",
+		"船 を作るための最初の一歩を学びます":        "船 を作るための最初の一…",
 	} {
 		if got := title.Excerpt(text, 13); got != want {
 			t.Errorf("%q: %q, want %q", text, got, want)

@@ -24,19 +24,21 @@ func (s *Handlers) sellsByCard() error {
 const byLink = "link"
 
 type checkoutRequest struct {
-	Sale     string `json:"sale"`
-	Video    string `json:"video"`
-	Series   string `json:"series"`
-	Earlier  string `json:"earlier"`
-	Replaces string `json:"replaces"`
-	Another  bool   `json:"another"`
+	Sale        string `json:"sale"`
+	Video       string `json:"video"`
+	Series      string `json:"series"`
+	Earlier     string `json:"earlier"`
+	Alternative string `json:"alternative"`
+	Replaces    string `json:"replaces"`
+	Another     bool   `json:"another"`
 	recipientBody
 }
 
-// startCheckout answers POST /v1/checkouts {sale, video, series, earlier, replaces, another} with a recipient as for a
-// claim, or with deliver: "link" for none.
+// startCheckout answers POST /v1/checkouts {sale, video, series, earlier, alternative, replaces, another} with a recipient
+// as for a claim, or with deliver: "link" for none.
 func (s *Handlers) startCheckout(w http.ResponseWriter, r *http.Request, in checkoutRequest) (err error) {
 	n := cards.NewCheckout{Sale: in.Sale, Earlier: in.Earlier, Replaces: in.Replaces, Client: fairshare.Client(r.RemoteAddr).String()}
+	n.Alternative = in.Alternative
 	n.IsAnother = in.Another
 	n.Language = languageOf(r)
 	n.IsBacked = func(link passes.Order) bool { return s.backsLink(link.Maker) }

@@ -52,6 +52,9 @@ type shopCourse struct {
 	Duration float64 `json:"duration_seconds"`
 	Cover    string  `json:"cover,omitempty"`
 	IsSeries bool    `json:"is_series"`
+
+	CoverBlurred bool      `json:"cover_blurred,omitempty"`
+	PublishAt    time.Time `json:"publish_at,omitzero"` // of an announced video
 }
 
 type shopPrice struct {
@@ -132,6 +135,11 @@ func (s *Handlers) courseOf(ctx context.Context, pass model.TokenRef, from model
 	} else {
 		out.URL = s.Cluster.WatchURL(f.Video)
 		out.Cover = posterURL(site, f.Video)
+	}
+
+	out.CoverBlurred = f.IsBlurred
+	if f.Upcoming != nil {
+		out.PublishAt = f.Upcoming.At.UTC()
 	}
 
 	if !f.HasPoster {

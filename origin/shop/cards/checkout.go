@@ -68,8 +68,10 @@ type NewCheckout struct {
 	Video    model.VideoID    // that the buyer came from; may be empty
 	Series   model.SeriesID   // likewise
 	Language locale.Language  // of the buyer's browser; may be empty
-	Earlier  string           // the secret of this browser's last checkout, if it does not know how that ended
-	Client   string           // the network address, for its limits
+	// Alternative is the secret of this browser's checkout for another plan of the same videos.
+	Alternative string
+	Earlier     string // the secret of this browser's last checkout, if it does not know how that ended
+	Client      string // the network address, for its limits
 	// Replaces is the secret of a member's link. It counts only if To has that pass, or is zero and so stands for its holder.
 	Replaces string
 	// AsLink has the buyer get an unused claim link. To and Replaces must be zero.
@@ -103,6 +105,11 @@ func (s *Service) Checkout(ctx context.Context, n NewCheckout) (Checkout, error)
 
 	if isPaid, err := s.closeEarlier(ctx, n.Earlier, sale); err != nil || isPaid {
 		return Checkout{Secret: n.Earlier}, s.forBuyer(ctx, sale, err)
+	}
+	if id, isValid := s.orderOfSecret(n.Alternative); isValid {
+		if err := s.closeIfOpen(ctx, id); err != nil {
+			return Checkout{}, s.forBuyer(ctx, sale, err)
+		}
 	}
 	if isSignedIn(n.To) {
 		unlock, err := s.closeOtherDevices(ctx, sale.Contract, n.To.Wallet)

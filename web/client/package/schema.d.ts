@@ -15542,6 +15542,13 @@ export interface operations {
                             /** @description the address of a picture */
                             cover?: string;
                             is_series: boolean;
+                            /** @description The cover is the blurred frame of a gated video. */
+                            cover_blurred?: boolean;
+                            /**
+                             * Format: date-time
+                             * @description When an announced video starts.
+                             */
+                            publish_at?: string;
                         };
                         /** @description the home page, if the site has one */
                         site_url?: string;
@@ -15582,6 +15589,8 @@ export interface operations {
                     deliver?: string;
                     /** @description the series that the buyer came from */
                     series?: string;
+                    /** @description The secret of this browser's checkout for another plan of the same videos. It is closed, unless it is paid. */
+                    alternative?: string;
                 };
             };
         };

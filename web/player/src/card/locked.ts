@@ -132,9 +132,11 @@ export class Locked {
 
   /** One button stands for all plans, because the checkout lists them. */
   private buy(plan = firstPlan(this.parts.about.facts?.offer)): Choice[] {
-    const { api, id } = this.parts;
+    const { api, id, store } = this.parts;
     const links = planLinks({ plans: plan ? [plan] : [] }, 'offer', id, cameFrom(api));
-    return links.map((link) => ({ ...link, main: true, ...(this.sellsCourse && { label: t('Get the course') }) }));
+    // Somebody who is signed in may have bought a part of the course.
+    const isCourse = this.sellsCourse && store.now.phase === 'signed-out';
+    return links.map((link) => ({ ...link, main: true, ...(isCourse && { label: t('Get the course') }) }));
   }
 
   /** A former member is offered the pass that has ended. */
@@ -142,7 +144,8 @@ export class Locked {
     const plans = cardPlans(this.parts.about.facts?.offer);
     const ended = refusal?.rules?.filter((r) => r.ended_at).map((r) => r.contract);
     const renewable = plans.filter((p) => (ended ? ended.includes(p.pass) : p.every || p.lasts_seconds));
-    const plan = firstPlan({ plans: renewable });
+    const memberships = renewable.filter((p) => p.every);
+    const plan = firstPlan({ plans: memberships.length > 0 ? memberships : renewable });
     const [again] = this.buy(plan);
     if (!again) return [];
     if (plan?.every) again.label = t('Rejoin for {price}', { price: priceText(plan) });

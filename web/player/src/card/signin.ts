@@ -7,7 +7,7 @@ import { missingText, planLinks, withCaveat } from '../pass/plans';
 import { known } from '../passkey/known';
 import type { Parts } from '../parts';
 import { audienceText } from '../pass/rule';
-import { isSoldByCard } from '../shop/bycard';
+import { cardPlans, isSoldByCard } from '../shop/bycard';
 import { icon } from '../ui/icon';
 import { emailAccount } from '../signin/emailstate';
 import { clock } from '../text/clock';
@@ -65,10 +65,11 @@ export function veil({ about, api }: Parts): Element[] {
 export const isStranger = (): boolean =>
   !known() && !emailAccount() && !comesWithPass() && !withStorage((s) => s.getItem(lastWay));
 
-/** Whether the creator's shop is the next step: only it has passes, and the viewer is a stranger. */
-export function leadsToShop({ about }: Parts): boolean {
+/** Whether the creator's shop is the next step: the viewer is a stranger, and has no other way to a pass. */
+export function leadsToShop({ about, store }: Parts): boolean {
   const offer = about.facts?.offer;
-  return !!offer?.link && openSales(offer).length === 0 && !about.facts?.for_wallets && isStranger();
+  const paysByCard = cardPlans(offer).length > 0 && store.now.ways !== 'wallets';
+  return !!offer?.link && (openSales(offer).length === 0 || paysByCard) && !about.facts?.for_wallets && isStranger();
 }
 
 /**

@@ -174,6 +174,7 @@ class BuyPage {
 
   /** Goes on with another pass. */
   private async turnTo(sale: Sale, isLate: () => boolean): Promise<void> {
+    if (!sale.watch_url) sale.plans = this.sale.plans ?? []; // without a video, each pass has a list of its own
     const checkouts = new Checkouts(sale);
     const earlier = await checkouts.earlier();
     const links = await this.readLink(this.linkInAccount(sale) || earlier.link, sale);

@@ -16,13 +16,25 @@ export interface Price {
   insufficient?: boolean;
 }
 
+export interface Course {
+  title: string;
+  url: string;
+  count: number;
+  duration_seconds?: number;
+  cover?: string;
+  cover_blurred?: boolean;
+  is_series: boolean;
+  /** When an announced video starts. */
+  publish_at?: string;
+}
+
 export interface Sale {
   pass_name: string;
   contract: string;
   picture?: string;
   prices: Price[];
   /** What the pass opens, and the way back to it. */
-  course?: { title: string; url: string; count: number; duration_seconds?: number; cover?: string; is_series: boolean };
+  course?: Course;
   site_url?: string;
   now: string;
   sold_out?: boolean;
@@ -131,11 +143,24 @@ export class Checkouts {
     return { isUnseen: isPaid && !last?.seen, link };
   }
 
+  /** The last checkout for another pass of the same list of plans, which may still be open in another tab. */
+  private alternative(): string {
+    const isListed = (k: Kept): boolean => !!this.sale?.plans?.some((p) => p.pass === k.contract.toLowerCase());
+    return load().find((k) => !k.seen && k.contract !== this.contract && isListed(k))?.secret ?? '';
+  }
+
   /** Goes to Stripe, unless it turns out that the last checkout was paid. */
   async start(sale: string, recipient: object, replaces: string, byEmail: boolean): Promise<void> {
     const last = this.last();
     const earlier = last && !last.seen ? last.secret : '';
-    const request = { sale, ...cameFrom, earlier, ...(replaces && { replaces }), ...recipient };
+    const request = {
+      sale,
+      ...cameFrom,
+      earlier,
+      alternative: this.alternative(),
+      ...(replaces && { replaces }),
+      ...recipient,
+    };
     const { url, secret } = await call<{ url?: string; secret: string }>('', request);
     keep({ contract: this.contract, secret, replaces, byEmail });
     // The page's policy allows no forms.
@@ -166,7 +191,8 @@ export class Checkouts {
     const plan = plans.find((p) => p.pass === this.contract.toLowerCase());
     const isJustThat = !!course && !payment.every && !!plan && !plan.more_videos;
     const isCourse = isJustThat && !!plan.opens_series;
-    return { payment, title: isJustThat ? course.title : name, isCourse, cover: course?.cover };
+    const cover = course?.cover_blurred ? undefined : course?.cover;
+    return { payment, title: isJustThat ? course.title : name, isCourse, cover, startsAt: course?.publish_at };
   }
 
   /** Reports whether the wait is over. */

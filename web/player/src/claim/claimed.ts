@@ -51,7 +51,7 @@ export function showClaimed(c: Claim, act: Act): void {
   const isMoving = moves.some((one) => one.hasAttribute('open'));
   const content = [
     ...(c.membership ? [] : ends),
-    ...firstVideo(c, purchase && (purchase.cover ?? c.videos[0]?.poster)),
+    ...firstVideo(c, purchase?.cover),
     ...(c.membership ? ends : []), // watching comes first
     ...(purchase ? [sums(purchase, c.in_account ? buyer.account?.email : '')] : []),
     ...(purchase && c.in_account ? [otherDevices()] : []),
@@ -102,7 +102,8 @@ function otherVideos(c: Claim): HTMLElement[] {
     return make('li', {}, ...(beginsCourse ? [make('b', { dir: 'auto' }, v.course ?? '')] : []), title);
   });
   const home = c.home_url ? [link(c, t('All your videos'), 'home', c.home_url)] : [];
-  return [secondary(home), make('ol', { class: 'course', 'aria-label': t('More videos') }, ...items)];
+  const list = make('ol', { class: 'course', 'aria-label': t('More videos') }, ...items);
+  return [make('section', { class: 'panel' }, make('h2', {}, t('More videos')), list), secondary(home)];
 }
 
 /** A member's link goes with them to this origin's own prices, and to no other page. */

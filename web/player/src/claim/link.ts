@@ -37,7 +37,7 @@ export interface Claim extends Credential {
   replaces?: boolean;
   not_moved?: boolean;
   /** In the order of their courses. `course` is the title of a series. */
-  videos: { title: string; url: string; course?: string; poster?: string }[];
+  videos: { title: string; url: string; course?: string }[];
   ends_at?: string;
   ended?: boolean;
   /** Its holder has passed it on. */

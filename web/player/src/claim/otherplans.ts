@@ -9,7 +9,8 @@ import { cameFrom } from './link';
 import { secondary } from './view';
 
 /** What a buyer must read before paying a price. */
-export function caveatsOf({ videos, overlaps = [] }: Sale, price: Price): string[] {
+export function caveatsOf(sale: Sale, price: Price): string[] {
+  const { videos, overlaps = [] } = sale;
   if (videos === 'none_yet') return [t('This pass has no videos yet. You can watch once they are published.')];
 
   const caveats = overlaps.map(({ pass_name: name, renews }) =>
@@ -18,7 +19,14 @@ export function caveatsOf({ videos, overlaps = [] }: Sale, price: Price): string
       : t('You already have {name}, which opens all of these videos.', { name }),
   );
   if (price.insufficient) caveats.push(t('This pass alone does not open the video that you came from.'));
+  else if (opensOnlyAPart(sale, price)) caveats.push(t('This plan does not open every lesson of the course.'));
   return caveats;
+}
+
+/** Only the plans of the buyer's video say what they open of its series. */
+function opensOnlyAPart({ course, plans, watch_url: hasVideo }: Sale, price: Price): boolean {
+  const plan = plans?.find((p) => p.sale === price.sale);
+  return !!hasVideo && !!course?.is_series && !!plan?.video_count && !plan.opens_series;
 }
 
 /** `isListed` tells which plans the page shows already. */

@@ -3,6 +3,7 @@ import { t } from '../lang';
 import { amountText, priceText } from '../pass/money';
 import { make } from '../ui/dom';
 import { icon } from '../ui/icon';
+import { startsText } from '../upcoming/starts';
 
 /** The first payment of an order. `price` is what a membership renews at. */
 export interface Payment {
@@ -17,6 +18,7 @@ export interface Purchase {
   title: string;
   isCourse: boolean;
   cover?: string | undefined;
+  startsAt?: string | undefined;
 }
 
 const stored = 'streamgate:paid';
@@ -39,10 +41,11 @@ export function purchaseOf(link: string): Purchase | undefined {
   }
 }
 
-export function sums({ payment, title }: Purchase, email = ''): HTMLElement {
+export function sums({ payment, title, startsAt }: Purchase, email = ''): HTMLElement {
   const { amount, every, price = amount } = payment;
   const rows = [
     [t('You bought'), title],
+    [t('When'), startsAt && startsText({ publish_at: startsAt })],
     [t('Paid'), every ? amountText(amount) : t('{price}, once', { price: amountText(amount) })],
     [t('Renews at'), every && priceText({ price, every })],
     [t('Your account'), email],

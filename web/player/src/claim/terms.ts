@@ -8,6 +8,7 @@ import { planList } from '../shop/planlist';
 import { paymentTerms, planRows } from '../shop/planrows';
 import { dotted, lengthText } from '../shop/texts';
 import { make } from '../ui/dom';
+import { startsText } from '../upcoming/starts';
 import type { Price, Sale } from './checkout';
 import { caveatsOf } from './otherplans';
 import { secondary, showItem, view } from './view';
@@ -17,7 +18,12 @@ const notice = (text: string): HTMLElement => make('p', { class: 'notice' }, tex
 /** Shows the page below what is being bought. */
 export function showSale({ course, pass_name: name }: Sale, ...content: Node[]): void {
   const src = course?.cover ?? (view.picture && `data:image/jpeg;base64,${view.picture}`);
-  const detail = dotted(course?.is_series && countText(course.count, true), lengthText(course?.duration_seconds));
+  const starts = course?.publish_at && startsText(course);
+  const detail = dotted(
+    course?.is_series && countText(course.count, true),
+    lengthText(course?.duration_seconds),
+    starts,
+  );
   showItem(src, course?.title ?? name, detail, ...content);
 }
 

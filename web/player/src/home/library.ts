@@ -42,7 +42,7 @@ type SeenAt = (id: string) => Seen | undefined;
 
 function tileOf(course: Course, video: Episode, seenAt: SeenAt): Tile {
   const seen = video.upcoming ? undefined : seenAt(video.id);
-  const number = course.in_order && numberText(course.videos.indexOf(video) + 1, course.by_card);
+  const number = course.in_order && numberText(video.position ?? course.videos.indexOf(video) + 1, course.by_card);
   const state = video.upcoming ? startsText(video) : seen && finished(seen) && home.seen;
   return { video, seen, note: [number, state].filter(Boolean).join(' · ') };
 }

@@ -88,7 +88,9 @@ function withLibrary(videos: Listed[], viewer: Viewer, { passes, courses }: Libr
   // The list of the other videos has left this one out, to show it above.
   const displaced = rest.goOn && rest.goOn !== next?.tile && !videos.find((v) => v.id === rest.goOn?.video.id)?.series;
   const lists = displaced && rest.goOn ? [{ title: home.goOn, tiles: [rest.goOn] }, ...rest.lists] : rest.lists;
-  const series = [...courses.map((c) => listOf(c, seenAt)), ...rest.series];
+  const ofCourses = courses.map((c) => listOf(c, seenAt));
+  const isOther = ({ page }: List): boolean => !page || !ofCourses.some((c) => c.page === page);
+  const series = [...ofCourses, ...rest.series.filter(isOther)];
   const words = home.library(own.size, passes.some((p) => !p.ended));
   return { state: 'signed-in', ...words, passes, goOn: next?.tile, starts: next?.when === 0, series, lists };
 }

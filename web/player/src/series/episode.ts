@@ -75,6 +75,8 @@ function listEpisodes(
   const list = make('ol', {}, ...episodes.map(row));
   const title = byCard ? t('Lessons') : t('Episodes');
   const panel = make('nav', { id: 'episodes', class: 'panel', 'aria-label': title }, make('h2', {}, title), list);
+  const isAtFreeOne = episodes.some((e) => e.id === playing && e.free);
+  panel.classList.toggle('unpaid', !isSignedIn && isAtFreeOne);
   const all = byCard ? t('All lessons') : home.allEpisodes;
   if (series && count > episodes.length) panel.append(make('a', { href: seriesPath(series) }, all));
   document.getElementById('episodes')?.remove();

@@ -43,7 +43,7 @@ export function lessons(visit: Visit): HTMLElement {
 function item(visit: Visit, episode: Episode, list: { isMixed: boolean; hasOwnRules: boolean }): HTMLElement {
   const { series } = visit;
   const number = numberText(series.videos.indexOf(episode) + 1, series.by_card);
-  const rule = list.hasOwnRules && episode.gate && audienceText(episode.gate);
+  const rule = list.hasOwnRules ? episode.gate && audienceText(episode.gate) : exceptionOf(visit, episode);
   const note = make('small', {}, dotted(number, lengthText(episode.duration_seconds), stateOf(visit, episode), rule));
   if (episode.summary) note.append(make('span', { class: 'gist' }, ' · ', make('bdi', {}, episode.summary)));
 
@@ -57,6 +57,13 @@ function item(visit: Visit, episode: Episode, list: { isMixed: boolean; hasOwnRu
   else if (isFreeEpisode(episode)) link.append(make('span', { class: 'tag' }, t('Free')));
   else link.append(icon('lock', t('Locked')));
   return link;
+}
+
+/** The page has the plans of the course's first locked lesson. */
+function exceptionOf({ series, promotion }: Visit, episode: Episode): string {
+  const isLikeTheFirst = isFreeEpisode(episode) || episode.gate?.words === promotion?.gate?.words;
+  const isInAll = promotion?.plans?.every((plan) => plan.opens_series);
+  return series.by_card && promotion && !isLikeTheFirst && !isInAll ? t('Not in every plan') : '';
 }
 
 function stateOf(visit: Visit, episode: Episode): string {

@@ -12,6 +12,8 @@ export interface Episode extends Upcoming {
   /** The poster is a frame that was blurred. */
   blurred?: boolean;
   summary?: string;
+  /** Its number, in a list that may have only a part of the series. */
+  position?: number;
   captions?: boolean;
   /** Set in lists that have no gates. */
   free?: boolean;

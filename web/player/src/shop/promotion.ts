@@ -58,8 +58,10 @@ export function contentsOf(p: Promotion): string {
   const { count = 0, total = count, gate } = p;
   if (cardPlans(p).length === 0) return dotted(count > 0 && t('{n} videos', { n: count }), gate && audienceText(gate));
 
-  const videos = p.series ? countText(total, true) : total > 1 && t('{n} videos', { n: total });
-  return dotted(videos, lengthText(p.duration_seconds), p.publish_at && startsText(p));
+  const isWhole = firstPlan(p)?.opens_series;
+  const n = isWhole ? total : count;
+  const videos = p.series && isWhole ? countText(n, true) : (n > 1 || total > 1) && t('{n} videos', { n });
+  return dotted(videos, n === total && lengthText(p.duration_seconds), p.publish_at && startsText(p));
 }
 
 /** The prices, and what a buyer must know. */

@@ -25,9 +25,11 @@ function cheapest(plans: Plan[]): Plan | undefined {
   return plans.reduce<Plan | undefined>((best, p) => (best && amountOf(best) <= amountOf(p) ? best : p), undefined);
 }
 
-/** The prices by card that a line has room for: the lowest single payment, and the lowest of a membership. */
+/** The prices that a line has room for: the lowest single payment and membership, for the whole course if possible. */
 export function entryPlans(offer: Offer | undefined): { once: Plan | undefined; member: Plan | undefined } {
-  const plans = cardPlans(offer).filter((p) => p.sufficient);
+  const enough = cardPlans(offer).filter((p) => p.sufficient);
+  const whole = enough.filter((p) => p.opens_series);
+  const plans = whole.length > 0 ? whole : enough;
   return { once: cheapest(plans.filter((p) => !p.every)), member: cheapest(plans.filter((p) => p.every)) };
 }
 

@@ -43,6 +43,8 @@ export function arrange(s: Situation): Arranged {
   if (comesFirst) return { ways: 'email', choices: only([s.email, ...passkey, ...s.free, ...installed], all) };
 
   const [first, ...rest] = others.choices;
+  const isGuess = first?.action === s.passkey?.action && s.passkeyIs === 'unknown';
+  if (isGuess) return { ways: others.ways, choices: withMain([s.email, ...others.choices]) };
   return { ways: others.ways, choices: first ? [first, s.email, ...rest] : withMain([s.email]) };
 }
 

@@ -5,6 +5,8 @@
 export type EmailAnswer = { message: string; signature: string } | 'none' | 'wanted';
 
 const accountKey = 'streamgate:email-account';
+/** Set when a viewer leaves for the checkout, where they may get an account that this page does not know of. */
+const checkoutKey = 'streamgate:checkout';
 export const requestKey = 'streamgate:email-request';
 
 /** The wallet of the email account that last signed in here; empty after a sign-out or another login. */
@@ -22,6 +24,25 @@ export function noteEmailAccount(wallet: string): void {
     else localStorage.removeItem(accountKey);
   } catch {
     // The next visit takes a press.
+  }
+}
+
+export function noteCheckoutVisit(): void {
+  try {
+    localStorage.setItem(checkoutKey, '');
+  } catch {
+    // Signing in takes a press.
+  }
+}
+
+/** Whether the viewer has gone to the checkout since the last call. */
+export function takeCheckoutVisit(): boolean {
+  try {
+    const hasBeenThere = localStorage.getItem(checkoutKey) !== null;
+    localStorage.removeItem(checkoutKey);
+    return hasBeenThere;
+  } catch {
+    return false;
   }
 }
 

@@ -4,7 +4,7 @@ import { t } from '../lang';
 import type { Parts } from '../parts';
 import type { Choice } from '../ui/choice';
 import type { Prompt } from './email';
-import { emailAccount, noteEmailAccount, takeEmailAnswer } from './emailstate';
+import { emailAccount, noteEmailAccount, takeCheckoutVisit, takeEmailAnswer } from './emailstate';
 import { exchange } from './exchange';
 
 type Signed = { message: string; signature: string };
@@ -52,11 +52,12 @@ export class EmailWay {
     else if (typeof answer === 'object') void this.finish(async () => answer);
   }
 
-  /** Renews a login that has ended, because the device stays signed in at the origin for much longer. */
+  /** Renews a login that has ended, or fetches a buyer's first one. The device stays signed in at the origin. */
   resume(): void {
     const { page } = this;
     const isOwnWindow = !this.parts.host.foreign && window.parent === window && !this.parts.host.insteadOf;
-    if (!page || this.hasTried || !isOwnWindow || !emailAccount()) return;
+    if (!page || this.hasTried || !isOwnWindow) return;
+    if (!takeCheckoutVisit() && !emailAccount()) return;
 
     this.hasTried = true;
     this.leave(page, 'quiet');

@@ -1,6 +1,7 @@
 // Buttons, and links that look like them.
 import { make } from './dom';
 import { say } from '../lang';
+import { noteCheckoutVisit } from '../signin/emailstate';
 
 export interface Choice {
   label: string;
@@ -33,7 +34,9 @@ export function button(c: Choice): HTMLButtonElement | HTMLAnchorElement {
 
 /** Keeps a link for buying by card from leading nowhere. Other links stay as they are. */
 export function guarded(link: HTMLAnchorElement): HTMLAnchorElement {
-  if (link.href.includes('/buy?sale='))
-    import('../shop/outage').then((m) => m.pauseDuringOutages(link)).catch(() => undefined);
+  if (!link.href.includes('/buy?sale=')) return link;
+
+  if (new URL(import.meta.url).origin === location.origin) link.addEventListener('click', noteCheckoutVisit);
+  import('../shop/outage').then((m) => m.pauseDuringOutages(link)).catch(() => undefined);
   return link;
 }

@@ -8,6 +8,7 @@ import { isSoldByCard } from '../shop/bycard';
 /** Shows the page's text. It waits for the first frame, because its layout would delay it. */
 export function showWords(): void {
   translate(document);
+  el('who').textContent = say(el('who').textContent ?? ''); // the login may have come before the language
   document.body.removeAttribute('data-wait');
 }
 
