@@ -1,1 +1,0 @@
-import{bn as e}from"./frame-DD57mv77.js";var t=t=>/^[a-z]+ /.test(t)?e(t):t;export{t};
