@@ -99,10 +99,11 @@ func (c *Catalog) featuredFrom(ctx context.Context, v Gated, orItself bool) (out
 	if err != nil {
 		return out, err
 	}
-	episodes, err := c.Episodes(ctx, []model.VideoID{v.ID})
-	if err != nil {
+	found, err := c.briefs([]match{{id: v.ID}})
+	if err != nil || len(found) == 0 { // it was just deleted
 		return out, err
 	}
+	episode := c.episode(ctx, found[0], -1, 1)
 
 	switch course := placed[0].Course; {
 	case course.Linked:
@@ -111,29 +112,11 @@ func (c *Catalog) featuredFrom(ctx context.Context, v Gated, orItself bool) (out
 		out, err = c.featuredSeries(ctx, course.Series)
 		out.Series = ""
 	case orItself:
-		out = Featured{Title: v.Title, Count: 1, Duration: episodes[v.ID].Duration, Upcoming: episodes[v.ID].Upcoming}
+		out = Featured{Title: v.Title, Count: 1, Duration: episode.Duration, Upcoming: episode.Upcoming}
 	}
 
 	out.Video = v.ID
-	out.HasPoster = episodes[v.ID].HasPoster
-	out.IsBlurred = episodes[v.ID].Blurred
+	out.HasPoster = episode.HasPoster
+	out.IsBlurred = episode.Blurred
 	return out, err
-}
-
-// Episodes describes some videos, without their gates. It leaves out those that do not exist.
-func (c *Catalog) Episodes(ctx context.Context, ids []model.VideoID) (map[model.VideoID]model.Episode, error) {
-	wanted := make([]match, len(ids))
-	for i, id := range ids {
-		wanted[i].id = id
-	}
-	videos, err := c.briefs(wanted)
-	if err != nil {
-		return nil, fault.Wrap("origin/catalog.Episodes", err)
-	}
-
-	out := map[model.VideoID]model.Episode{}
-	for _, v := range videos {
-		out[v.ID] = c.episode(ctx, v, -1, len(videos))
-	}
-	return out, nil
 }

@@ -3,8 +3,9 @@ import assert from 'node:assert/strict';
 import { signIn } from './inbox.mjs';
 import { inspect } from './shop.mjs';
 
-const cryptoWords =
-  /\b(wallets?|holders?|claim\w*|collections?|coins?|marketplaces?|(block)?chains?|blocks?|crypto\w*|ETH|USDC|NFTs?|tokens?|mint\w*|royalty|vaults?|resale|resold|gas|0x\w+)\b/gi;
+const terms = String.raw`wallets? holders? claim\w* collections? coins? marketplaces? (block)?chains? blocks? crypto\w*
+  ETH USDC NFTs? tokens? mint\w* royalty vaults? resale resold gas 0x\w+`;
+const cryptoWords = new RegExp(`\\b(${terms.split(/\s+/).join('|')})\\b`, 'gi');
 
 /** Runs in the page: reports what it shows in each frame, because some texts stay only for a moment. */
 function reportTexts() {

@@ -61,23 +61,4 @@ func (l Language) Announcement(at time.Time, audience string) string {
 }
 
 // number writes a decimal number with the language's separators.
-func (l Language) number(decimal string) string {
-	thousands, point := ",", "."
-	switch l {
-	case "de", "es", "pt":
-		thousands, point = ".", ","
-	case "fr":
-		thousands, point = "\u202f", ","
-	}
-	whole, fraction, _ := strings.Cut(decimal, ".")
-	if l == "es" && len(whole) == 4 {
-		thousands = "" // Spanish groups from 10.000 on
-	}
-	for i := len(whole) - 3; i > 0; i -= 3 {
-		whole = whole[:i] + thousands + whole[i:]
-	}
-	if fraction == "" {
-		return whole
-	}
-	return whole + point + fraction
-}
+func (l Language) number(decimal string) string { return locale.Language(l).Number(decimal) }

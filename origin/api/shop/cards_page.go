@@ -5,6 +5,7 @@ import (
 	"context"
 	"net/http"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
@@ -175,4 +176,11 @@ func (s *Handlers) addPlans(out *shopBody, pass model.TokenRef, from model.Publi
 		out.MorePlans = out.MorePlans || !isKnown
 		return sale, isKnown
 	}).Plans
+}
+
+// siteURL returns the address of the viewers' pages, without a path; empty if there is no edge.
+func (s *Handlers) siteURL() string { return strings.TrimSuffix(s.Cluster.WatchURL(""), "/watch/") }
+
+func posterURL(site string, id model.VideoID) string {
+	return site + "/v1/videos/" + string(id) + "/poster.jpg"
 }

@@ -3,7 +3,6 @@ package shop
 import (
 	"context"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
@@ -26,9 +25,6 @@ type CourseVideo struct {
 	Title  string        `json:"title"`
 	URL    string        `json:"url"`
 	Course string        `json:"course,omitempty"` // the title of its series, if the video names that
-
-	Duration float64 `json:"duration_seconds,omitempty"`
-	Poster   string  `json:"poster,omitempty"` // the address of its public picture
 }
 
 // standingBody is what has become of a claimed pass, and where its holder goes next.
@@ -65,33 +61,5 @@ func (s *Handlers) addCourse(ctx context.Context, out *claimBody, standing passe
 		course.Videos = slices.Delete(course.Videos, i, i+1)
 	}
 	out.Videos = append(out.Videos, course.Videos[:min(len(course.Videos), maxClaimVideos-len(out.Videos))]...)
-	return s.describeVideos(ctx, out.Videos)
-}
-
-// describeVideos adds the lengths and the posters.
-func (s *Handlers) describeVideos(ctx context.Context, videos []CourseVideo) error {
-	var ids []model.VideoID
-	for _, v := range videos {
-		ids = append(ids, v.ID)
-	}
-	episodes, err := s.Offers.Episodes(ctx, ids)
-	if err != nil {
-		return err
-	}
-
-	site := s.siteURL()
-	for i, v := range videos {
-		videos[i].Duration = episodes[v.ID].Duration.Seconds()
-		if episodes[v.ID].HasPoster {
-			videos[i].Poster = posterURL(site, v.ID)
-		}
-	}
 	return nil
-}
-
-// siteURL returns the address of the viewers' pages, without a path; empty if there is no edge.
-func (s *Handlers) siteURL() string { return strings.TrimSuffix(s.Cluster.WatchURL(""), "/watch/") }
-
-func posterURL(site string, id model.VideoID) string {
-	return site + "/v1/videos/" + string(id) + "/poster.jpg"
 }

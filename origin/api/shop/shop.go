@@ -68,7 +68,6 @@ type Offers interface {
 	PricesChanged() error
 	Shown(ctx context.Context, id model.VideoID) (model.PublicVideo, error)
 	Featured(ctx context.Context, pass model.TokenRef, from model.PromotedOn) (catalog.Featured, error)
-	Episodes(ctx context.Context, ids []model.VideoID) (map[model.VideoID]model.Episode, error)
 	Parsed(gate json.RawMessage) model.Gate
 }
 

@@ -8358,9 +8358,6 @@ export interface components {
                 url: string;
                 /** @description the title of its series */
                 course?: string;
-                duration_seconds?: number;
-                /** @description the address of its public picture */
-                poster?: string;
             }[];
             passkey_domain?: string;
             /** @description the domain of the passkey that has the pass, if the site has moved to another */

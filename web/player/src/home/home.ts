@@ -166,7 +166,8 @@ class HomePage {
     if (this.buying) return;
     const page = arrange(this.videos, viewer, seen, this.site);
     const account = typeof viewer === 'object' ? viewer : undefined;
-    const signIn = (label: string): Choice => ({ label, action: 'sign-in', main: !el('offers').classList.contains('leading'), run: () => void this.enter?.then((e) => e.open()) });
+    const run = (): void => void this.enter?.then((e) => e.open());
+    const signIn = (label: string): Choice => ({ label, action: 'sign-in', main: !offersLead(), run });
     view.show(page);
     this.viewer = viewer;
     this.offers?.show(viewer);
@@ -201,6 +202,8 @@ class HomePage {
     if (this.asked === asked) this.draw(viewer);
   }
 }
+
+const offersLead = (): boolean => el('offers').classList.contains('leading');
 
 /** On the band of a site that sells, signing in moves to the header. */
 const hasBand = (): boolean => el('hello').classList.contains('night');

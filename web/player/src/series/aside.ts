@@ -3,13 +3,14 @@ import type { Plan } from '../api/api';
 import { home } from '../home/texts';
 import { t } from '../lang';
 import { endedText } from '../pass/ending';
+import { priceText } from '../pass/money';
 import { openSales, takeBackText, termsText } from '../pass/offertexts';
 import { missingText, plansOf } from '../pass/plans';
 import { picture } from '../shop/picture';
 import { keyOf, planList } from '../shop/planlist';
 import { paymentTerms, planRows } from '../shop/planrows';
 import type { Promotion } from '../shop/promotion';
-import { dotted, lengthText } from '../shop/texts';
+import { dotted, entryPlans, lengthText } from '../shop/texts';
 import { clock } from '../text/clock';
 import { together } from '../text/words';
 import { button, type Choice } from '../ui/choice';
@@ -101,7 +102,10 @@ function assurances({ series }: Visit): HTMLElement {
 function quickChoices(visit: Visit, promotion: Promotion): Choice[] {
   const plan = suggested(visit);
   const way = plan && buyChoice(visit, promotion, plan);
-  const all = { label: t('See all plans'), action: 'plans', href: '#plans', run: () => undefined };
+  const { member } = entryPlans(promotion);
+  const isOther = member && member !== plan;
+  const label = isOther ? t('Or {price}: see all plans', { price: priceText(member) }) : t('See all plans');
+  const all = { label, action: 'plans', href: '#plans', run: () => undefined };
   return [...(way ? [{ ...way, main: true }] : []), ...(plansOf(promotion).length > 1 ? [all] : [])];
 }
 
