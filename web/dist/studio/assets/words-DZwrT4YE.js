@@ -1,0 +1,1 @@
+import{bn as e}from"./frame-D1LUt65i.js";var t=t=>/^[a-z]+ /.test(t)?e(t):t;export{t};
