@@ -238,7 +238,7 @@ step('a stranger watches the trailer on the series’ page, and buys the course'
   await trailer.waitFor();
   assert.deepEqual(await mainButtons(), ['Buy for 0.02 ETH']);
   await review('series');
-  await guide.photograph(stranger.page, 'storefront', 620);
+  await guide.photograph(stranger.page, 'storefront', 720);
   await trailer.click();
   await eventually('the trailer plays', () => stranger.page.locator('.picture video').evaluate((v) => v.currentTime > 0));
 

@@ -72,6 +72,15 @@ export class WatchPage {
     return this.page.locator(selector).innerText();
   }
 
+  /** Presses a way to sign in. On a video that is sold by card, a new device must first ask for those. */
+  async signInBy(action) {
+    const way = this.page.locator(`[data-action="${action}"]:visible`);
+    const asCustomer = this.page.locator('[data-action="customer"]');
+    await way.or(asCustomer).first().waitFor();
+    if (await asCustomer.isVisible()) await asCustomer.click();
+    await way.first().click();
+  }
+
   press(action) {
     return this.page.locator(`[data-action="${action}"]:visible`).click();
   }

@@ -89,7 +89,7 @@ const verbs = {
     await visitor.open(`https://watch.${zone}/watch/${video}`);
     if (!wallet && !passkey) return;
     await visitor.awaitState('signed-out');
-    await visitor.press(wallet ? 'wallet:Wallet' : 'passkey');
+    await visitor.signInBy(wallet ? 'wallet:Wallet' : 'passkey');
     await verbs.reach({ name, state: 'active' });
   },
 

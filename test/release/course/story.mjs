@@ -182,7 +182,7 @@ step('a stranger watches the trailer, and joins by card', async () => {
   const tab = await tess.browser.context.newPage();
   await tab.goto(seriesLink);
   await tab.getByRole('radio', { name: 'Monthly' }).waitFor();
-  await guide.photograph(tab, 'course', 620);
+  await guide.photograph(tab, 'course', 720);
   await tab.close();
 });
 

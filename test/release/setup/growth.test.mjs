@@ -50,7 +50,7 @@ async function newPhone(credentials = []) {
 async function customerReturns(credentials = passkeys, link = watchLink) {
   await newPhone(credentials);
   await phone.page.goto(link);
-  await phone.press('Sign in with a passkey');
+  await phone.watch.signInBy('passkey');
   await phone.watch.awaitState('active');
   await loop(phone.page);
   await phone.watch.awaitFrames(5);

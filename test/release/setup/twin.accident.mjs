@@ -180,7 +180,7 @@ step('fault 5: it has adopted the collection, whose member watches, is renewed a
   const returning = await openPhone(site, { credentials: passkeys });
   phones.push(returning);
   await returning.page.goto(`${siteURL}/watch/${video}`);
-  await returning.press('Sign in with a passkey');
+  await returning.watch.signInBy('passkey');
   await returning.watch.awaitState('active');
   await returning.watch.awaitFrames(5);
 

@@ -58,7 +58,8 @@ export class Aside {
     const first = plans.find((plan) => keyOf(plan) === this.chosen) ?? suggested(visit);
     if (first) choose(first);
 
-    const rows = planRows(plans, { isSeries: true, count: visit.series.videos.length });
+    const { by_card: isCourse, videos } = visit.series;
+    const rows = planRows(plans, isCourse ? { isSeries: true, count: videos.length } : undefined);
     const list = planList(rows, first ? keyOf(first) : '', (plan) => {
       this.chosen = keyOf(plan);
       choose(plan);

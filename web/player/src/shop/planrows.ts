@@ -27,7 +27,7 @@ export interface PlanRow {
 
 const groups: PlanRow['group'][] = ['wallet', 'once', 'member', 'elsewhere'];
 
-/** `goods` is undefined for a pass that is sold without a video. */
+/** `goods` is undefined for a pass that is sold without a video, and for a series that is no course. */
 export function planRows(plans: Plan[], goods: Goods | undefined): PlanRow[] {
   const rows = plans.map((plan) => rowOf(plan, plans, goods));
   return groups.flatMap((group) => rows.filter((row) => row.group === group));
