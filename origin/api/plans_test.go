@@ -78,7 +78,7 @@ func TestANewGateEndsThePlansOfTheOldPassAndSaysSo(t *testing.T) {
 	w.lesson("sails")
 	sale := w.price(`{"price":"9 EUR"}`)
 	fromKnots := `{"sale":"` + sale + `","video":"knots"}`
-	w.wantProblem(200, `"video_count":2,"sufficient":true`, "POST", "/v1/checkouts:readSale", fromKnots)
+	w.wantProblem(200, `"video_count":2,"more_videos":1,"sufficient":true`, "POST", "/v1/checkouts:readSale", fromKnots)
 
 	w.wantProblem(200, "for 9 EUR, because it would not let them watch", "PUT", "/v1/videos/knots/gate", courseGate)
 	w.want(404, nil, "GET", "/v1/videos/knots/offer", "")
