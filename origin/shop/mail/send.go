@@ -73,7 +73,8 @@ func (o *Outbox) byUrgency() []*entry {
 
 	for _, some := range byRank {
 		slices.SortFunc(some, func(a, b *entry) int {
-			return cmp.Or(cmp.Compare(a.Notice.Sequence, b.Notice.Sequence), a.NextAt.Compare(b.NextAt), a.At.Compare(b.At))
+			return cmp.Or(cmp.Compare(a.Notice.Sequence, b.Notice.Sequence), a.NextAt.Compare(b.NextAt), a.At.Compare(b.At),
+				cmp.Compare(a.Order.Number, b.Order.Number))
 		})
 	}
 	return slices.Concat(byRank[:]...)

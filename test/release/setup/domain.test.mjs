@@ -145,6 +145,7 @@ step('after the change, old links redirect and doctor warns', async () => {
 
 step('the pages tell a stranded customer that the site has moved', async () => {
   await ida.page.goto(`${siteURL}/watch/${video}`);
+  await ida.press('Already bought it? Sign in'); // on the new domain, she looks like a stranger
   await ida.press(/Sign in/);
   await ida.reads('This site has moved');
   await inspect(ida.page, 'moved-watch');
