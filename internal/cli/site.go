@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/json"
 	"fmt"
@@ -13,6 +14,7 @@ import (
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/conf/brand"
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/textfile"
 )
 
 func siteCmd(d Deps, api *kit.API) *cobra.Command {
@@ -34,13 +36,19 @@ operator's site.* setting applies again.`,
 		Example: "  streamgate site set --name 'Ahrens Boatyard' --contact hello@yard.example\n  streamgate site set --logo ''"}
 	texts := map[string]*string{}
 	for flag, usage := range map[string]string{
-		"name":      "`NAME` of the site",
-		"accent":    "`COLOUR` of buttons, such as '#0a7cff'",
-		"about":     "a few `WORDS` for the home page and its link previews",
-		"contact":   "email `ADDRESS` or page at which customers reach you",
-		"terms-url": "`URL` of your terms",
+		"name":             "`NAME` of the site",
+		"accent":           "`COLOUR` of buttons, such as '#0a7cff'",
+		"about":            "a few `WORDS` for the home page and its link previews",
+		"contact":          "email `ADDRESS` or page at which customers reach you",
+		"terms-url":        "`URL` of your terms",
+		"privacy-url":      "`URL` of your privacy policy",
+		"legal-notice-url": "`URL` of your legal notice",
 	} {
 		texts[flag] = cmd.Flags().String(flag, "", usage)
+	}
+	for page, name := range legalPages() {
+		cmd.Flags().String(page+"-file", "", "`FILE` with the plain text of your "+name+", which the site shows instead of a link")
+		cmd.MarkFlagsMutuallyExclusive(page+"-file", page+"-url")
 	}
 	logoFile := cmd.Flags().String("logo", "", "PNG, JPEG, WebP or SVG `FILE` of up to 256 KiB")
 	sharp := cmd.Flags().Bool("sharp-thumbnails", false,
@@ -55,9 +63,12 @@ operator's site.* setting applies again.`,
 		if cmd.Flags().Changed("sharp-thumbnails") {
 			changes["sharp_thumbnails"] = *sharp
 		}
+		if err := readLegalTexts(cmd, changes); err != nil {
+			return err
+		}
 		if len(changes) == 0 && !changesLogo {
 			return kit.Usagef("nothing to change: want --name, --logo, --accent, --about, --contact, --terms-url " +
-				"or --sharp-thumbnails")
+				"or another flag of 'streamgate site set --help'")
 		}
 		logo, err := readLogo(*logoFile) // first, so that a wrong file changes nothing
 		if err != nil {
@@ -79,6 +90,34 @@ operator's site.* setting applies again.`,
 		})
 	}
 	return cmd
+}
+
+// legalPages has their names by the beginning of their flags.
+func legalPages() map[string]string {
+	return map[string]string{"terms": "terms", "privacy": "privacy policy", "legal-notice": "legal notice"}
+}
+
+// readLegalTexts adds the files that flags name to changes. Each replaces its page's link.
+func readLegalTexts(cmd *cobra.Command, changes map[string]any) error {
+	for page := range legalPages() {
+		flag, field := cmd.Flag(page+"-file"), strings.ReplaceAll(page, "-", "_")
+		if !flag.Changed {
+			continue
+		}
+
+		changes[field+"_text"] = ""
+		if file := flag.Value.String(); file != "" {
+			text, err := textfile.Input(file, 2*brand.MaxLegalText) // UTF-16 is larger; the origin has the limit
+			if err != nil {
+				return err
+			}
+			if len(bytes.TrimSpace(text)) == 0 {
+				return kit.Usagef("--%s %s: the file is empty", flag.Name, file)
+			}
+			changes[field+"_text"], changes[field+"_url"] = string(text), ""
+		}
+	}
+	return nil
 }
 
 // readLogo returns nil if no file is named.
@@ -109,9 +148,13 @@ func showSite(cmd *cobra.Command, d Deps, api *kit.API, c *client.Client) error 
 		return err
 	}
 	table := kit.NewTable(d.Out)
-	for _, field := range []string{"name", "logo_url", "accent", "about", "contact", "terms_url", "home_url"} {
+	for _, field := range strings.Fields("name logo_url accent about contact terms_url privacy_url legal_notice_url home_url") {
+		name := strings.TrimSuffix(field, "_url")
 		value, _ := site[field].(string)
-		fmt.Fprintf(table, "%s\t%s\n", strings.TrimSuffix(field, "_url"), kit.Printable(cmp.Or(value, "(not set)")))
+		if text, _ := site[name+"_text"].(string); value == "" && text != "" {
+			value = "a text of " + kit.Counted(len(strings.Fields(text)), "word")
+		}
+		fmt.Fprintf(table, "%s\t%s\n", strings.ReplaceAll(name, "_", " "), kit.Printable(cmp.Or(value, "(not set)")))
 	}
 
 	thumbnails := "sharp only for those who may watch"

@@ -43,6 +43,9 @@ const (
 	OrderRefunded    EventType = "order.refunded"
 	OrderDisputed    EventType = "order.disputed"
 	OrderUnfulfilled EventType = "order.unfulfilled" // it is paid, and has no pass
+	OrderCancelled   EventType = "order.cancelled"   // its renewals, on the site's own pages
+	OrderWithdrawn   EventType = "order.withdrawn"   // its buyer asks for the money back
+	OrderResumed     EventType = "order.resumed"     // either of those was undone
 
 	CheckFailing   EventType = "check.failing"
 	CheckRecovered EventType = "check.recovered"
@@ -54,7 +57,8 @@ var EventTypes = []EventType{
 	ViewingStarted, ViewingEnded, ViewingMoved, ViewingIdle, ViewingResumed,
 	VideoCreated, UploadCompleted, VideoReady, VideoErrored, VideoPublished, VideoUnpublished, VideoDeleted, GateUpdated,
 	LiveStarted, LiveInterrupted, LiveEnded, PassClaimed, PassMoved, PassTakenBack, PassKept, PassFailed,
-	OrderPaid, OrderRenewed, OrderRefunded, OrderDisputed, OrderUnfulfilled, CheckFailing, CheckRecovered,
+	OrderPaid, OrderRenewed, OrderRefunded, OrderDisputed, OrderUnfulfilled,
+	OrderCancelled, OrderWithdrawn, OrderResumed, CheckFailing, CheckRecovered,
 }
 
 // MaxEvents is the largest number of events in one request of an edge.

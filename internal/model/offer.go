@@ -44,6 +44,11 @@ type OfferPlan struct {
 	Lasts    int64    `json:"lasts_seconds,omitempty"`
 	URL      string   `json:"url,omitempty"`
 	Words    string   `json:"words,omitempty"` // the creator's
+	// TrialDays are free for a customer's first membership with a trial.
+	TrialDays int `json:"trial_days,omitempty"`
+	// Tax is true if Stripe works out the tax. Price includes that, unless TaxOnTop is true too.
+	Tax      bool `json:"tax,omitempty"`
+	TaxOnTop bool `json:"tax_on_top,omitempty"`
 	// VideoCount is how many published or announced videos it opens by itself; 0 if that is unknown.
 	VideoCount int `json:"video_count,omitempty"`
 	// MoreVideos is how many of those are besides the video and its series.

@@ -89,6 +89,8 @@ type Membership struct {
 	Reason MembershipReason `json:"reason,omitempty"`
 	Price  string           `json:"price"` // as 9.50 EUR, before any discount
 	Every  string           `json:"every"` // month or year
+	// TaxOnTop is true if tax may be added to Price.
+	TaxOnTop bool `json:"tax_on_top,omitempty"`
 	// PaidUntil is the end of the last paid or free period, and so the time of an active membership's next payment.
 	PaidUntil time.Time `json:"paid_until"`
 	PortalURL string    `json:"portal_url,omitempty"` // where the member cancels, or changes the card

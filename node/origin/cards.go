@@ -16,8 +16,6 @@ import (
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/media/crypt"
 	"github.com/streamgate/streamgate/origin/shop/cards"
-	"github.com/streamgate/streamgate/origin/shop/mail"
-	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
 // cardKeys are what selling by card derives from the master key.
@@ -43,17 +41,9 @@ func (r *role) buildCards() (err error) {
 	cfg := cards.Config{Store: r.rows.Bucket("cards"), Passes: r.passes, Secrets: r.cardKeys.secrets, Key: r.cardKeys.signing,
 		APIURL: o.Cards.URL(), PollInterval: o.Cards.Poll(), PublicURL: strings.TrimSuffix(o.PublicURL, "/"),
 		IsTestChain: chains.IsTest, Tell: r.stream.events.Append, Log: r.Log.Named("cards"), TokensOf: cluster{r}.tokensOf,
-		WhyPaused: r.checked.WhyPaused}
-	cfg.SendLink = func(order passes.Order, paid cards.FirstPayment, portalURL string) error {
-		if !r.sendsMail() {
-			return nil
-		}
-
-		payment := mail.Payment{At: paid.PaidAt, Amount: paid.Amount.String()}
-		if paid.Every != "" {
-			payment.Every, payment.Price, payment.PortalURL = paid.Every, paid.Price.String(), portalURL
-		}
-		return r.outbox.ConfirmPayment(order, payment)
+		WhyPaused: r.checked.WhyPaused, TermsURL: r.termsURL}
+	if r.outbox != nil {
+		cfg.Mail = r.outbox
 	}
 	if r.Restored.IsPassive() {
 		cfg.Transport = passive.ReadOnly{}

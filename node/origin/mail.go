@@ -43,6 +43,9 @@ func (r *role) buildMail() (err error) {
 	cfg := mail.Config{DB: r.rows, Relay: server, DailyLimit: o.Mail.Limit(), Language: locale.Language(o.MailLanguage),
 		Backs:      func(m account.Maker) bool { return r.accounts.Valid(m, account.ToUse(account.VideosWrite)) },
 		Membership: func(order passes.Order) *model.Membership { return r.cards.Membership(order) }, // they are built next
+		TokenOf:    func(order string) string { return r.cards.Token(order) },
+		Team:       func() []string { return r.monitor.Recipients().Addresses },
+		TermsText:  r.termsText,
 		Brand:      func() brand.Brand { return look().Brand },
 		PublicURL:  strings.TrimSuffix(o.PublicURL, "/"), Log: r.Log.Named("mail")}
 	if r.passes != nil {

@@ -233,7 +233,7 @@ func (r *role) serveNodes(m *rest.Metrics) error {
 		TrustsEdges: func() bool { return !r.Trust.UpgradeFinished() }, Log: r.Log},
 		edgeapi.Parts{
 			Blobs: rehearsalBlobs{content, r.shows}, Keys: rehearsalKeys{r.keys, r.shows},
-			Facts: r.posters, Listing: pages{r}, Pages: pages{r}, Shop: r.catalog, Nonces: r.catalog, Vouchers: r.catalog,
+			Facts: r.posters, Listing: pages{r}, Pages: pages{r}, Shop: edgeShop{r.catalog, r}, Nonces: r.catalog, Vouchers: r.catalog,
 			Shows:    r.shows,
 			Closings: deviceClosings{r.catalog, r.logins},
 			Events:   r.stream.activity.Intake(r.stream.events, r.edgeRunning), Pairings: pairing.New(), Accounts: r.accounts, Audit: r.catalog,

@@ -23,6 +23,8 @@ var unaudited = []string{"POST /v1/login/nonce", "POST /v1/login/verify", "POST 
 	"POST /v1/account:readPayments", "POST /v1/account:signIn", "POST /v1/account:signOut", "POST /v1/account:signOutAll",
 	"POST /v1/account:move", "POST /v1/account:recover",
 	"POST /v1/checkouts:readSale", "POST /v1/checkouts", "POST /v1/checkouts:read", "POST /v1/cards/webhook",
+	"POST /v1/cancellations", "POST /v1/cancellations:read", "POST /v1/cancellations:confirm", "POST /v1/cancellations:undo",
+	"POST /v1/cancellations:rejoin",
 	"PATCH /v1/uploads/{upload}", "POST /v1/uploads/{upload}", "PUT /v1/videos/{video}/traces/{trace}/copy"}
 
 func TestEveryWriteIsAuditedUnderItsName(t *testing.T) {

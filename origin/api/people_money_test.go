@@ -173,6 +173,7 @@ func TestARestrictedKeyDirectsNoMoney(t *testing.T) {
 	foreignSale := fmt.Sprintf(`{"sales":[{"chain":1,"contract":%q}]}`, wallet)
 	for _, call := range [][3]string{
 		{"PUT", "/v1/cards", `{"key":"` + otherLiveKey + `","force":true}`},
+		{"PATCH", "/v1/cards", `{"invoices":true}`},
 		{"DELETE", "/v1/cards?force=true"},
 		{"POST", before[2].path() + ":confirm"},
 		{"POST", "/v1/card_orders/" + w.buy(`{"price":"9 EUR"}`) + ":refund"},

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"net"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
@@ -39,7 +40,7 @@ func TestEveryRouteButHealthAndOpenAPINeedsTheToken(t *testing.T) {
 					}
 					continue
 				}
-				if path == "/v1/logout" || strings.HasPrefix(path, "/v1/login/") ||
+				if path == "/v1/logout" || strings.HasPrefix(path, "/v1/login/") || strings.HasPrefix(path, "/v1/cancellations") ||
 					strings.HasPrefix(path, "/v1/claims") || strings.HasPrefix(path, "/v1/checkouts") { // for people who are not signed in
 					if a.StatusCode != 400 && a.StatusCode != 204 {
 						t.Errorf("%s without a body: %s", path, a.Status)
@@ -47,6 +48,7 @@ func TestEveryRouteButHealthAndOpenAPINeedsTheToken(t *testing.T) {
 					continue
 				}
 				if path == "/" || path == "/claim" || path == "/recover" || path == "/buy" || strings.HasPrefix(path, "/pass/") ||
+					slices.Contains([]string{"/terms", "/privacy", "/legal-notice", "/cancel", "/withdraw"}, path) ||
 					path == "/account" || strings.HasPrefix(path, "/v1/account:") ||
 					strings.HasPrefix(path, "/studio/") || strings.HasPrefix(path, "/ipfs/") { // open to anybody if they are enabled
 					if a.StatusCode != 404 {

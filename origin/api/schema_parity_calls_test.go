@@ -138,6 +138,7 @@ var sameCalls = []struct{ rpc, route, body, message string }{
 		`{"contract":"` + crew + `","order_id":"1"}`},
 	{"ClaimLinkService.ListClaimLinks", "GET " + crewPath + "/claim_links", ``, `{"contract":"` + crew + `"}`},
 	{"CardService.ConnectCards", "PUT /v1/cards", `{"key":"` + liveKey + `"}`, `{"key":"` + liveKey + `"}`},
+	{"CardService.UpdateCards", "PATCH /v1/cards", `{"invoices":true}`, `{"changes":{"invoices":true}}`},
 	{"CardService.GetCards", "GET /v1/cards", ``, `{}`},
 	{"CardService.SellByCard", "POST " + crewPath + "/card_sales", `{"price":"9 EUR","every":"month","tax":true}`,
 		`{"contract":"` + crew + `","price":"9 EUR","every":"month","tax":true}`},

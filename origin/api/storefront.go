@@ -39,14 +39,20 @@ func (s *Server) sendSite(w http.ResponseWriter, front model.Storefront) error {
 	return rest.Send(w, http.StatusOK, out)
 }
 
-// patchSite answers PATCH /v1/site {name, accent, about, contact, terms_url, sharp_thumbnails}.
+// patchSite answers PATCH /v1/site with the fields of SiteChanges.
 func (s *Server) patchSite(w http.ResponseWriter, r *http.Request) error {
 	var in struct {
-		Name     rest.Optional[string] `json:"name"`
-		Accent   rest.Optional[string] `json:"accent"`
-		About    rest.Optional[string] `json:"about"`
-		Contact  rest.Optional[string] `json:"contact"`
-		TermsURL rest.Optional[string] `json:"terms_url"`
+		Name    rest.Optional[string] `json:"name"`
+		Accent  rest.Optional[string] `json:"accent"`
+		About   rest.Optional[string] `json:"about"`
+		Contact rest.Optional[string] `json:"contact"`
+
+		TermsURL        rest.Optional[string] `json:"terms_url"`
+		PrivacyURL      rest.Optional[string] `json:"privacy_url"`
+		LegalNoticeURL  rest.Optional[string] `json:"legal_notice_url"`
+		TermsText       rest.Optional[string] `json:"terms_text"`
+		PrivacyText     rest.Optional[string] `json:"privacy_text"`
+		LegalNoticeText rest.Optional[string] `json:"legal_notice_text"`
 
 		SharpThumbnails rest.Optional[bool] `json:"sharp_thumbnails"`
 	}
@@ -55,9 +61,18 @@ func (s *Server) patchSite(w http.ResponseWriter, r *http.Request) error {
 	}
 
 	detail := map[string]string{}
-	for name, address := range map[string]rest.Optional[string]{"contact": in.Contact, "terms_url": in.TermsURL} {
+	addresses := map[string]rest.Optional[string]{"contact": in.Contact,
+		"terms_url": in.TermsURL, "privacy_url": in.PrivacyURL, "legal_notice_url": in.LegalNoticeURL}
+	for name, address := range addresses {
 		if address.Given {
 			detail[name] = address.Value
+		}
+	}
+	texts := map[string]rest.Optional[string]{
+		"terms_text": in.TermsText, "privacy_text": in.PrivacyText, "legal_notice_text": in.LegalNoticeText}
+	for name, text := range texts {
+		if text.Given {
+			detail[name] = strconv.Itoa(len(text.Value)) + " bytes"
 		}
 	}
 	if in.SharpThumbnails.Given {
@@ -66,8 +81,13 @@ func (s *Server) patchSite(w http.ResponseWriter, r *http.Request) error {
 	rest.NoteDetail(r, detail)
 
 	return s.editSite(w, r, func(front *model.Storefront) {
-		for field, change := range map[*string]rest.Optional[string]{&front.Name: in.Name, &front.Accent: in.Accent,
-			&front.About: in.About, &front.Contact: in.Contact, &front.TermsURL: in.TermsURL} {
+		changes := map[*string]rest.Optional[string]{
+			&front.Name: in.Name, &front.Accent: in.Accent, &front.About: in.About, &front.Contact: in.Contact,
+			&front.TermsURL: in.TermsURL, &front.TermsText: in.TermsText,
+			&front.PrivacyURL: in.PrivacyURL, &front.PrivacyText: in.PrivacyText,
+			&front.LegalNoticeURL: in.LegalNoticeURL, &front.LegalNoticeText: in.LegalNoticeText,
+		}
+		for field, change := range changes {
 			if change.Given {
 				*field = change.Value
 			}

@@ -177,18 +177,19 @@ func TestStorefrontIsTidiedCheckedAndKept(t *testing.T) {
 		return c.EditStorefront(t.Context(), func(s *model.Storefront) { *s = to })
 	}
 	stored, err := set(model.Storefront{Name: " Yard ", Accent: "0A7CFF", About: "Wooden\r\nboats", Contact: "mailto:hi@yard.example",
-		TermsURL: "yard.example/terms"})
+		LegalLinks: model.LegalLinks{TermsURL: "yard.example/terms"}})
 	want := model.Storefront{Name: "Yard", Accent: "#0a7cff", About: "Wooden boats", Contact: "hi@yard.example",
-		TermsURL: "https://yard.example/terms", UpdatedAt: stored.UpdatedAt}
+		LegalLinks: model.LegalLinks{TermsURL: "https://yard.example/terms"}, UpdatedAt: stored.UpdatedAt}
 	if err != nil || !reflect.DeepEqual(stored, want) {
 		t.Fatalf("%+v, %v", stored, err)
 	}
 	for field, bad := range map[string]model.Storefront{
-		"/accent":    {Accent: "red;}</style>"},
-		"/contact":   {Contact: "javascript:alert(1)"},
-		"/terms_url": {TermsURL: "http://yard.example"},
-		"/name":      {Name: "Yard\u202e"},
-		"/logo":      {Logo: []byte("<html><script>1</script>")},
+		"/accent":       {Accent: "red;}</style>"},
+		"/contact":      {Contact: "javascript:alert(1)"},
+		"/terms_url":    {LegalLinks: model.LegalLinks{TermsURL: "http://yard.example"}},
+		"/privacy_text": {LegalTexts: model.LegalTexts{PrivacyText: "%PDF-1.7"}},
+		"/name":         {Name: "Yard\u202e"},
+		"/logo":         {Logo: []byte("<html><script>1</script>")},
 	} {
 		if _, err := set(bad); fault.ProblemOf(err).Field != field {
 			t.Errorf("%s: %v", field, err)

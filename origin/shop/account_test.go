@@ -9,6 +9,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/node/demo/fakestripe"
 	"github.com/streamgate/streamgate/origin/shop/cards"
+	"github.com/streamgate/streamgate/origin/shop/cards/money"
 )
 
 func TestAccountWithManagedPaymentsAndAutomaticTaxSells(t *testing.T) {
@@ -25,7 +26,7 @@ func TestAccountWithManagedPaymentsAndAutomaticTaxSells(t *testing.T) {
 func TestLargeAmountsOfSmallCurrenciesSell(t *testing.T) {
 	simulate(t, setup{}, func(w *world) {
 		for _, text := range []string{"1500000 IDR", "2000000 COP"} {
-			price, err := cards.ParsePrice(text)
+			price, err := money.ParsePrice(text)
 			w.must(err)
 			sale, err := w.cards.Sell(w.t.Context(), course, cards.Terms{Price: price})
 			w.must(err)

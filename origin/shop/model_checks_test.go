@@ -20,6 +20,9 @@ const (
 	lostStaysLost    = "invariant 7 (transferred tokens are left alone, and revoked ones never return)"
 	onePurchase      = "invariant 8 (an account does not pay for what it or its address has)"
 	privateAddress   = "invariant 9 (no buyer learns who else has used an address, and erasure removes it)"
+	oneTrial         = "invariant 10 (each account gets one trial, and nobody else gets any)"
+	oneNotice        = "invariant 11 (a member gets one notice a year)"
+	noticedEnd       = "invariant 12 (a cancellation from the form is told to the member, who can undo it)"
 )
 
 const (
@@ -52,6 +55,8 @@ func (h *history) check() {
 	}
 	for _, o := range h.orders {
 		h.checkOrder(o, listed[o.id], now)
+		h.checkNotices(o, now)
+		h.noteTrial(o)
 	}
 
 	for _, o := range h.takeStopped() {

@@ -65,6 +65,11 @@ type ledgerOrder struct {
 	wasReversed       bool
 	mayStop, mustStop bool   // its renewals
 	dismissed         string // the concern that the owner has dealt with
+
+	isTrial, isCancelledByForm bool
+	wasYearly                  bool
+	notices, missedNotices     int
+	noticedAt                  time.Time
 }
 
 func latestOf(times ...time.Time) time.Time { return slices.MaxFunc(times, time.Time.Compare) }

@@ -26,6 +26,10 @@ func TestPlantedFaultsAreCaught(t *testing.T) {
 			"cards/entitlement/admit.go", "range h.ordersOf(p.Proven)", "range orders", ownBilling},
 		"an account's address is not checked": {
 			"cards/checkout_admit.go", "return s.checkAddress(ctx, t.Contract, n, purchase)", "return nil", onePurchase},
+		"earlier trials are forgotten": {
+			"cards/trials.go", "if slices.ContainsFunc(earlier, counts) {", "if slices.ContainsFunc(earlier[:0], counts) {", oneTrial},
+		"a notice is a month late": {
+			"cards/notices.go", "yearlyLead = 30 * 24 * time.Hour", "yearlyLead = time.Hour", oneNotice},
 	} {
 		t.Run(name, func(t *testing.T) {
 			overlay := f.overlay(t) // even without -plant, this checks that the fault still fits the code

@@ -9,7 +9,6 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/node/demo/fakestripe"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/shop/cards"
 	"github.com/streamgate/streamgate/origin/shop/passes"
@@ -36,6 +35,8 @@ func (h *history) shopActions() []modelAction {
 		{"claim a bought link", 3, h.whileUp(h.claimBoughtLink)},
 		{"refund in the shop", 2, h.whileUp(h.onOrder(isRefundable, h.refund))},
 		{"stop renewing", 2, h.whileUp(h.onOrder((*ledgerOrder).renews, h.stopRenewing))},
+		{"cancel from the form", 3, h.whileUp(h.onOrder((*ledgerOrder).renews, h.cancelFromForm))},
+		{"undo from the email", 6, h.whileUp(h.onOrder(func(o *ledgerOrder) bool { return o.isCancelledByForm }, h.undoFromEmail))},
 		{"dismiss", 1, h.whileUp(h.onOrder(needsAttention, h.dismiss))},
 
 		{"give", 1, h.whileUp(h.give)},
@@ -134,7 +135,7 @@ func (h *history) buy(wallet model.Wallet, proof *ledgerPass) (string, error) {
 // payAll returns the names that the orders get.
 func (h *history) payAll(all ...*ledgerOrder) (about string) {
 	for _, o := range all {
-		h.must(h.stripe.Pay(o.URL, fakestripe.Buyer{Email: o.email}))
+		h.must(h.stripe.Pay(o.URL, h.buyerOf(o)))
 		h.orders = append(h.orders, o)
 		o.name = fmt.Sprint("order ", len(h.orders))
 		about += fmt.Sprintf(", %s by %q", o.name, o.email)
@@ -170,6 +171,9 @@ func (h *history) begin(o *ledgerOrder, plan modelPlan, n cards.NewCheckout) (er
 	o.purchase, err = h.try(n)
 	if err != nil && fault.KindOf(err) != fault.Conflict {
 		h.must(err)
+	}
+	if err == nil {
+		h.checkTrial(o, n)
 	}
 	return err
 }

@@ -99,8 +99,8 @@ func runHistory(t *testing.T, seed, luck uint64) *history {
 		h.world = w
 		defer h.report()
 
-		h.openSales()
 		h.accounts = []passes.Recipient{h.signIn(ida), h.signIn("bo@yard.example")}
+		h.openSales()
 		h.takeBackup()
 		h.run()
 	})
@@ -189,6 +189,7 @@ type modelPlan struct {
 func (h *history) openSales() {
 	sell := func(name, every string, amount int64, lasts time.Duration) modelPlan {
 		terms := cards.Terms{Price: cards.Money{Amount: amount, Currency: "EUR"}, Every: every, Lasts: int64(lasts.Seconds())}
+		terms.TrialDays = map[string]int{"month": 14, "year": 30}[every]
 		sale, err := h.cards.Sell(h.t.Context(), course, terms)
 		h.must(err)
 		return modelPlan{name, sale.ID, lasts}

@@ -59,6 +59,8 @@ type world struct {
 	api    http.Handler // of Stripe
 	ledger *sponsor.Ledger
 	labels *label.Store
+	outbox outbox
+	terms  atomic.Pointer[string] // their URL
 
 	passRows, recordRows, cardRows *rows
 	ledgerRows                     *rows
@@ -135,7 +137,8 @@ func (w *world) start() {
 	w.must(err)
 	w.cards, err = cards.Open(cards.Config{Store: w.cardRows, Passes: w.passes, Secrets: secrets, Key: []byte("key"),
 		APIURL: "http://localhost", Transport: transport(w.callStripe), PublicURL: "https://localhost", PollInterval: cmp.Or(w.poll, day),
-		IsTestChain: func(model.ChainID) bool { return true }, Tell: w.record, Log: zap.NewNop(), WhyPaused: w.whyPaused})
+		IsTestChain: func(model.ChainID) bool { return true }, Tell: w.record, Log: zap.NewNop(), WhyPaused: w.whyPaused,
+		Mail: &w.outbox, TermsURL: w.termsURL})
 	w.must(err)
 
 	w.chain.start()

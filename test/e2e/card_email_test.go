@@ -56,7 +56,7 @@ func TestPurchaseByCardIsConfirmedInTheBuyersLanguage(t *testing.T) {
 		if err != nil {
 			return err
 		}
-		for _, want := range []string{"Dein Pass: Club", "9,50 EUR für „Club“ bezahlt", "jeden Monat", "/portal"} {
+		for _, want := range []string{"Dein Pass: Club", "9,50 EUR für „Club“ bezahlt", "jeden Monat", "/cancel"} {
 			if !strings.Contains(string(emails), want) {
 				return fmt.Errorf("no %q in %s", want, emails)
 			}

@@ -13,8 +13,8 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-// Storefront returns what creators have set at one origin. It has only its time if that is the known one. It fails with
-// NotFound if the origin is of a release without storefronts.
+// Storefront returns what creators have set at one origin. It has only its time and its footer if that is the known
+// one. It fails with NotFound if the origin is of a release without storefronts.
 func (c *Client) Storefront(ctx context.Context, origin model.Node, known time.Time) (*model.Storefront, error) {
 	query := url.Values{"known": {known.Format(time.RFC3339Nano)}}
 	return getFrom[model.Storefront](ctx, c, origin, "/facts/storefront?"+query.Encode())

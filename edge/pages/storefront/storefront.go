@@ -3,7 +3,10 @@
 package storefront
 
 import (
+	"cmp"
 	"context"
+	"maps"
+	"slices"
 	"time"
 
 	"go.uber.org/zap"
@@ -29,7 +32,8 @@ type Origins interface {
 
 // Source talks to origins. An *edge/content/upstream.Client implements it.
 type Source interface {
-	// Storefront has only its time if that is the known one. It fails with NotFound for an origin of an older release.
+	// Storefront has only its time and its footer if that is the known one. It fails with NotFound for an origin
+	// of an older release.
 	Storefront(ctx context.Context, origin model.Node, known time.Time) (*model.Storefront, error)
 	TellBrand(ctx context.Context, origin model.Node, b brand.Brand, logo []byte) error
 }
@@ -50,14 +54,18 @@ type Follower struct {
 	log     *zap.Logger
 	changed chan struct{} // capacity 1
 
-	shown time.Time      // when the storefront on the pages was set
-	from  model.NodeName // and at which origin
-	told  map[model.NodeName]bool
+	latest  model.Storefront
+	from    model.NodeName // the origin at which that was set
+	isShown bool
+	footers map[model.NodeName]model.Footer // as each origin has last sent it
+	footer  model.Footer                    // on the pages
+	told    map[model.NodeName]bool
 }
 
 // New returns a Follower that knows no storefront.
 func New(o Origins, s Source, log *zap.Logger) *Follower {
-	return &Follower{origins: o, source: s, log: log, changed: make(chan struct{}, 1), told: map[model.NodeName]bool{}}
+	return &Follower{origins: o, source: s, log: log, changed: make(chan struct{}, 1), isShown: true,
+		footers: map[model.NodeName]model.Footer{}, told: map[model.NodeName]bool{}}
 }
 
 // Changed reports that the catalog of an origin has changed.
@@ -99,23 +107,48 @@ func (f *Follower) round(ctx context.Context, pages Pages) bool {
 		if err := f.ask(ctx, o, pages); err != nil && fault.KindOf(err) != fault.NotFound {
 			complete = false
 		}
+		f.show(origins, pages)
 	}
 	return complete
 }
 
+// show updates the pages, if anything has changed.
+func (f *Follower) show(origins []model.Node, pages Pages) {
+	// An origin may sell although another has the brand, or nobody has set one.
+	footer := f.footers[f.from]
+	for _, o := range origins {
+		footer = cmp.Or(footer, f.footers[o.Name])
+	}
+	if len(f.footers) > len(origins) {
+		maps.DeleteFunc(f.footers, func(name model.NodeName, _ model.Footer) bool {
+			return !slices.ContainsFunc(origins, func(o model.Node) bool { return o.Name == name })
+		})
+	}
+	if f.isShown && footer == f.footer {
+		return
+	}
+
+	f.isShown, f.footer = true, footer
+	front := f.latest
+	front.Footer = footer
+	if err := pages.Show(front); err != nil {
+		f.log.Warn("storefront not shown", zap.String("origin", string(f.from)), zap.Error(err))
+	}
+}
+
 func (f *Follower) ask(ctx context.Context, origin model.Node, pages Pages) error {
-	front, err := f.source.Storefront(ctx, origin, f.shown)
+	front, err := f.source.Storefront(ctx, origin, f.latest.UpdatedAt)
 	if err != nil {
 		return err
 	}
 	// The same origin has an older one after a backup was restored.
-	isRestored := origin.Name == f.from && front.UpdatedAt.Before(f.shown)
-	if isRestored || front.UpdatedAt.After(f.shown) {
-		f.shown, f.from = front.UpdatedAt, origin.Name
-		if err := pages.Show(*front); err != nil {
-			f.log.Warn("storefront not shown", zap.String("origin", string(origin.Name)), zap.Error(err))
-		}
+	isRestored := origin.Name == f.from && front.UpdatedAt.Before(f.latest.UpdatedAt)
+	if isRestored || front.UpdatedAt.After(f.latest.UpdatedAt) {
+		f.latest, f.from = *front, origin.Name
+		f.isShown = false
 	}
+	f.footers[origin.Name] = front.Footer
+
 	if !f.told[origin.Name] {
 		err = f.source.TellBrand(ctx, origin, pages.Brand, pages.Logo)
 		f.told[origin.Name] = err == nil

@@ -29,7 +29,7 @@ func (c *cluster) Storefront(_ context.Context, o model.Node, known time.Time) (
 	case front == nil:
 		return nil, fault.New("test", fault.Unavailable, "no answer")
 	case front.UpdatedAt.Equal(known):
-		return &model.Storefront{UpdatedAt: known}, nil
+		return &model.Storefront{UpdatedAt: known, Footer: front.Footer}, nil
 	}
 	return front, nil
 }
@@ -77,6 +77,26 @@ func TestPagesFollowTheLatestStorefront(t *testing.T) {
 		}
 		if c.told != 2 {
 			t.Errorf("two origins were told the edge's settings %d times", c.told)
+		}
+	})
+}
+
+func TestFooterFollowsTheOriginThatSellsAlthoughNoBrandChanges(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c, shown := &cluster{}, make(chan model.Storefront, 10)
+		c.fronts.Store(model.NodeName("a"), &model.Storefront{Name: "Yard", UpdatedAt: time.Unix(20, 0)})
+		f := New(c, c, zap.NewNop())
+		ctx, stop := context.WithCancel(t.Context())
+		defer stop()
+		go func() { _ = f.Run(ctx, Pages{Show: func(s model.Storefront) error { shown <- s; return nil }}) }()
+		<-shown
+
+		for _, footer := range []model.Footer{{Cancel: "https://b.example/cancel"}, {}} {
+			c.fronts.Store(model.NodeName("b"), &model.Storefront{Footer: footer})
+			time.Sleep(2 * lookEvery)
+			if got := <-shown; got.Name != "Yard" || got.Footer != footer || len(shown) > 0 {
+				t.Errorf("pages show %+v, and change %d more times", got, len(shown))
+			}
 		}
 	})
 }

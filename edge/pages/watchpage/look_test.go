@@ -80,7 +80,7 @@ func TestAStorefrontComesBeforeTheSettings(t *testing.T) {
 		return w.Body.String()
 	}
 	s, err := configured.With(model.Storefront{Name: "</title>Yard", About: `"><script>`, Contact: "a?b@yard.example",
-		TermsURL: `https://yard.example/"terms`, Logo: picture(t)})
+		LegalLinks: model.LegalLinks{TermsURL: `https://yard.example/"terms`}, Logo: picture(t)})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -21,8 +21,8 @@ func CardsCmd(api *kit.API) *cobra.Command {
 	parent := &cobra.Command{Use: "cards", Short: "Take payments by card, through your Stripe account",
 		Example: "  streamgate cards connect --key-file stripe.key\n  streamgate passes sell 0xe7f1… --card --price '9 EUR'"}
 	parent.PersistentFlags().BoolVar(&api.JSON, "json", false, "print JSON")
-	parent.AddCommand(cardsConnectCmd(api), cardsShowCmd(api), cardsDisconnectCmd(api), cardsSalesCmd(api),
-		cardsEndSaleCmd(api), cardsOrdersCmd(api), cardsStopRenewalsCmd(api),
+	parent.AddCommand(cardsConnectCmd(api), cardsShowCmd(api), cardsSetCmd(api), cardsDisconnectCmd(api),
+		cardsSalesCmd(api), cardsEndSaleCmd(api), cardsOrdersCmd(api), cardsStopRenewalsCmd(api),
 		cardOrderCmd(api, "refund", "refund", "Refund an order or a member's last payment, and end the time that it paid for"),
 		cardOrderCmd(api, "stop-renewing", "stopRenewing", "Stop charging a member, who keeps the time that is paid for",
 			"membership.state", "membership.paid_until"),
@@ -78,9 +78,10 @@ func callCards(cmd *cobra.Command, api *kit.API, method string, in any) error {
 	if account["live"] == true {
 		mode = "live"
 	}
-	return printFacts(api, "account", account["name"], "mode", mode, "webhook", cmp.Or(account["webhook_problem"], any("registered")),
+	facts := []any{"account", account["name"], "mode", mode, "webhook", cmp.Or(account["webhook_problem"], any("registered")),
 		"last poll", out["polled_at"], "portal", account["portal_url"], "unfulfilled", out["unfulfilled"],
-		"need attention", out["attention"], "problem", out["problem"])
+		"need attention", out["attention"], "problem", out["problem"]}
+	return printFacts(api, append(facts, optionFacts(out)...)...)
 }
 
 // printFacts prints pairs of a name and a value, except those without a value.
@@ -130,7 +131,13 @@ type cardFigures struct {
 }
 
 func (f cardFigures) print(api *kit.API) error {
-	if err := kit.PrintTable(api.Out, f.Sales, []string{"id", "price", "every", "sold", "ended_at", "url"}); err != nil {
+	columns := []string{"id", "price", "every", "sold", "ended_at", "url"}
+	for _, option := range []string{"trial_days", "tax_on_top", "stripe_product"} {
+		if slices.ContainsFunc(f.Sales, func(sale map[string]any) bool { return sale[option] != nil }) {
+			columns = append(columns, option)
+		}
+	}
+	if err := kit.PrintTable(api.Out, f.Sales, columns); err != nil {
 		return err
 	}
 
@@ -183,8 +190,11 @@ func cardOrderCmd(api *kit.API, name, verb, short string, moreColumns ...string)
 
 // cardSaleFlags are the flags of `passes sell` for a sale by card.
 type cardSaleFlags struct {
-	card, tax, noResale, promotionCodes bool
-	every                               string
+	card, noResale            bool
+	tax, taxOnTop             bool
+	promotionCodes, passCodes bool
+	every                     string
+	trialDays                 int
 }
 
 func (f *cardSaleFlags) addTo(cmd *cobra.Command) {
@@ -193,11 +203,15 @@ func (f *cardSaleFlags) addTo(cmd *cobra.Command) {
 	cmd.Flags().BoolVar(&f.tax, "tax", false, "with --card: let Stripe Tax work out the tax that the price includes")
 	cmd.Flags().BoolVar(&f.noResale, "no-resale", false, "with --card: keep the pass on passkeys, which cannot transfer it")
 	cmd.Flags().BoolVar(&f.promotionCodes, "promotion-codes", false, "with --card: accept the promotion codes of the Stripe account")
+	cmd.Flags().BoolVar(&f.taxOnTop, "tax-on-top", false, "with --card: let Stripe Tax add the tax to the price")
+	cmd.Flags().BoolVar(&f.passCodes, "pass-codes", false,
+		"with --card: accept promotion codes, and make the pass a product at Stripe to which they can be limited")
+	cmd.Flags().IntVar(&f.trialDays, "trial-days", 0, "with --every: begin with so many free `DAYS`, once for each customer")
 }
 
 // check refuses the flags of the other kind of sale, which would have no effect.
 func (f *cardSaleFlags) check(cmd *cobra.Command) error {
-	others, why := []string{"every", "tax", "no-resale", "promotion-codes"}, "needs --card"
+	others, why := []string{"every", "tax", "tax-on-top", "no-resale", "promotion-codes", "pass-codes", "trial-days"}, "needs --card"
 	if f.card {
 		others, why = []string{"number", "per-wallet", "creator", "ends"}, "is for sales on the chain, not for --card"
 	}
@@ -216,5 +230,12 @@ func (f *cardSaleFlags) check(cmd *cobra.Command) error {
 func (f *cardSaleFlags) sell(ctx context.Context, api *kit.API, contract, price string, lasts time.Duration) error {
 	in := withLasts(map[string]any{"price": price, "every": f.every, "tax": f.tax, "no_resale": f.noResale,
 		"promotion_codes": f.promotionCodes}, lasts)
+
+	// Release 0.5 refuses these fields, even if they are empty.
+	for field, value := range map[string]any{"tax_on_top": f.taxOnTop, "pass_codes": f.passCodes, "trial_days": f.trialDays} {
+		if value != false && value != 0 {
+			in[field] = value
+		}
+	}
 	return passCall(ctx, api, contract, "/card_sales", in, func(out map[string]any) any { return out["url"] })
 }

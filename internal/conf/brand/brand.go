@@ -19,6 +19,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/media/title"
+	"github.com/streamgate/streamgate/internal/model"
 )
 
 // DefaultName is the name on the pages of an operator who sets none.
@@ -35,8 +36,10 @@ type Brand struct {
 	Accent         string `json:"accent,omitempty"`
 	Background     string `json:"background,omitempty"`
 	BackgroundDark string `json:"background_dark,omitempty"`
-	// About, Contact and TermsURL come from a model.Storefront, and are not among an edge's settings.
-	About, Contact, TermsURL string `json:"-"`
+	// The rest comes from a model.Storefront, and is not among an edge's settings.
+	About, Contact   string `json:"-"`
+	model.LegalLinks `json:"-"`
+	Footer           model.Footer `json:"-"`
 }
 
 // scheme has the colours of the pages' style sheets for light or dark mode.
@@ -75,7 +78,7 @@ func (s scheme) with(background string) (scheme, error) {
 	return s, nil
 }
 
-// Check returns the errors of a brand by field: name, accent, background, background_dark, about, contact, terms_url.
+// Check returns the errors of a brand by the names of its fields in the API.
 func (b Brand) Check() map[string]error {
 	out := map[string]error{}
 	note := func(field string, err error) {
@@ -97,6 +100,8 @@ func (b Brand) Check() map[string]error {
 	note("about", checkAbout(b.About))
 	note("contact", checkContact(b.Contact))
 	note("terms_url", checkPage(b.TermsURL))
+	note("privacy_url", checkPage(b.PrivacyURL))
+	note("legal_notice_url", checkPage(b.LegalNoticeURL))
 	return out
 }
 

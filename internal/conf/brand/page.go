@@ -44,13 +44,36 @@ func (b Brand) Dress(page []byte, d Dressing) []byte {
 		pairs = append(pairs, markTag, `<img class="logo" src="`+d.LogoPath+`" alt="">`,
 			iconTag, `<link rel="icon" href="`+d.LogoPath+`" />`)
 	}
-	for id, address := range map[string]string{"contact": b.contactURL(), "terms": b.TermsURL} {
+	for id, address := range b.footerLinks() {
 		if address != "" {
 			pairs = append(pairs, footTag, `<footer class="foot">`,
 				`href="#`+id+`" hidden`, `href="`+html.EscapeString(address)+`" target="_blank" rel="noopener noreferrer"`)
 		}
 	}
 	return []byte(strings.NewReplacer(pairs...).Replace(string(page)))
+}
+
+// footerLinks has the addresses by the fragments that stand for them in the built pages.
+func (b Brand) footerLinks() map[string]string {
+	return map[string]string{
+		"contact":      b.contactURL(),
+		"terms":        b.Terms(),
+		"privacy":      cmp.Or(b.PrivacyURL, b.Footer.Privacy),
+		"legal-notice": cmp.Or(b.LegalNoticeURL, b.Footer.LegalNotice),
+		"cancel":       b.Footer.Cancel,
+		"withdraw":     b.Footer.Withdraw,
+	}
+}
+
+// Terms returns the URL of the site's terms; empty if it has none.
+func (b Brand) Terms() string { return cmp.Or(b.TermsURL, b.Footer.Terms) }
+
+// ContactEmail is empty unless the contact is an email address.
+func (b Brand) ContactEmail() string {
+	if isEmail(b.Contact) {
+		return b.Contact
+	}
+	return ""
 }
 
 func (b Brand) contactURL() string {

@@ -24,7 +24,8 @@ const (
 // With returns the brand with what creators have set in its place.
 func (b Brand) With(s model.Storefront) Brand {
 	b.Name, b.Accent = cmp.Or(s.Name, b.Name), cmp.Or(s.Accent, b.Accent)
-	b.About, b.Contact, b.TermsURL = s.About, s.Contact, s.TermsURL
+	b.About, b.Contact = s.About, s.Contact
+	b.LegalLinks, b.Footer = s.LegalLinks, s.Footer
 	return b
 }
 
@@ -53,7 +54,14 @@ func Tidy(s model.Storefront) model.Storefront {
 	if c, err := parseColour(s.Accent); err == nil {
 		s.Accent = c.String()
 	}
-	s.Contact, s.TermsURL = strings.TrimPrefix(strings.TrimSpace(s.Contact), "mailto:"), weburl.Complete(s.TermsURL)
+	for _, page := range []*string{&s.TermsURL, &s.PrivacyURL, &s.LegalNoticeURL} {
+		*page = weburl.Complete(*page)
+	}
+	for _, text := range []*string{&s.TermsText, &s.PrivacyText, &s.LegalNoticeText} {
+		*text = tidyLegalText(*text)
+	}
+
+	s.Contact = strings.TrimPrefix(strings.TrimSpace(s.Contact), "mailto:")
 	if !isEmail(s.Contact) {
 		s.Contact = weburl.Complete(s.Contact)
 	}

@@ -20,6 +20,7 @@ type Settings struct {
 	ManagedPayments bool // it is on unless a session turns it off
 	AutomaticTax    bool // likewise, and the account lacks the address that it needs
 	RefusesSessions bool
+	NoTermsURL      bool // its public details lack the address that a session needs to ask for consent
 
 	KeyExpired bool
 	// NoRead and NoWrite name resources by what follows /v1/ in their paths, such as refunds or checkout.
@@ -85,6 +86,8 @@ func (a Settings) checkSession(form url.Values) error {
 		return invalid("", "Managed Payments is on for this account, and needs a tax code for each product.")
 	case a.AutomaticTax && form.Get("automatic_tax[enabled]") != "false":
 		return invalid("", "Automatic tax needs the address of your head office.")
+	case a.NoTermsURL && form.Get("consent_collection[terms_of_service]") == "required":
+		return invalid("", "Consent to your terms of service needs their URL in the public details of your dashboard.")
 	}
 	return nil
 }

@@ -45,6 +45,7 @@ func (s *Server) calls() map[string]call {
 		"GET /v1/checkout/sessions":              s.listSessions,
 		"GET /v1/checkout/sessions/{id}":         s.getSession,
 		"POST /v1/checkout/sessions/{id}/expire": s.expireSession,
+		"POST /v1/products":                      s.createProduct,
 		"GET /v1/payment_intents":                empty,
 		"GET /v1/payment_intents/{id}":           s.getPayment,
 		"GET /v1/charges":                        s.listCharges,
@@ -52,6 +53,7 @@ func (s *Server) calls() map[string]call {
 		"GET /v1/disputes":                       s.listDisputes,
 
 		"GET /v1/invoices":                             s.listInvoices,
+		"GET /v1/invoices/{id}":                        s.getInvoice,
 		"GET /v1/invoices/{id}/lines":                  s.listLines,
 		"POST /v1/invoices/{id}/void":                  s.voidInvoice,
 		"GET /v1/invoice_payments":                     s.listInvoicePayments,
@@ -171,7 +173,6 @@ func (s *Server) createSession(_ string, form url.Values) (object, error) {
 		return nil, err
 	}
 
-	const price = "line_items[0][price_data]"
 	amount, _ := strconv.ParseInt(form.Get(price+"[unit_amount]"), 10, 64)
 	expires, _ := strconv.ParseInt(form.Get("expires_at"), 10, 64)
 	one := &session{ID: newID("cs_test"), Status: "open", Product: form.Get(price + "[product_data][name]"),
@@ -179,6 +180,10 @@ func (s *Server) createSession(_ string, form url.Values) (object, error) {
 		Reference: form.Get("client_reference_id"), SuccessURL: form.Get("success_url"), CancelURL: form.Get("cancel_url"),
 		FixedEmail: form.Get("customer_email"),
 		Created:    s.now(), ExpiresAt: time.Unix(expires, 0), Metadata: map[string]string{}, Labels: map[string]string{}}
+	if err := s.readOptions(one, form); err != nil {
+		return nil, err
+	}
+
 	for field := range form {
 		switch parts := metadataField.FindStringSubmatch(field); {
 		case parts == nil:

@@ -49,14 +49,19 @@ func (s *Server) updateSubscription(id string, form url.Values) (object, error) 
 	switch {
 	case sub == nil:
 		return nil, missing("subscription")
-	case !form.Has("cancel_at_period_end"):
+	case !form.Has("cancel_at_period_end") && !form.Has("cancel_at"):
 		return subscriptionObject(sub), nil
+	case form.Has("cancel_at_period_end") && form.Has("cancel_at"):
+		return nil, invalid("", "Pass only one of cancel_at and cancel_at_period_end.")
 	case sub.Status == "canceled":
 		return nil, invalid("", "This subscription is canceled, and cannot be changed.")
 	case sub.isScheduled():
 		return nil, invalid("", "The schedule "+sub.Schedule+" manages this subscription, including its cancellation.")
 	}
 
+	if form.Get("cancel_at_period_end") == "false" && !sub.EndingByAPI { // a date, which the portal sets too, stays
+		return subscriptionObject(sub), nil
+	}
 	s.setEnding(sub, form.Get("cancel_at_period_end") == "true")
 	sub.EndingByAPI = sub.Ending
 	s.emitUpdate(sub)

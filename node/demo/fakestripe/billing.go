@@ -63,10 +63,25 @@ func (s *Server) subscriptionWith(id string) *Subscription {
 
 func (s *Server) subscribe(one *session) {
 	sub := &Subscription{ID: newID("sub"), Session: one.ID, Status: "active", Amount: one.Amount, Every: one.Every,
-		Created: s.now(), Free: one.Buyer.FullDiscount, session: one}
+		Created: s.now(), Free: one.Buyer.FullDiscount, Declines: one.Buyer.Declines, session: one}
 	s.Subscriptions = append(s.Subscriptions, sub)
 	one.Subscription = sub.ID
-	s.restartPeriod(sub)
+	if one.TrialDays > 0 {
+		s.beginTrial(sub, s.now().AddDate(0, 0, one.TrialDays))
+	} else {
+		s.restartPeriod(sub)
+	}
+}
+
+// beginTrial adds a paid invoice of 0.
+func (s *Server) beginTrial(sub *Subscription, until time.Time) {
+	sub.Status, sub.PeriodStart = "trialing", s.now()
+	sub.anchorAt(until)
+
+	pending := sub.Pending // they wait for the next renewal
+	sub.Pending = nil
+	s.finalize(s.draft(sub, line{Start: s.now(), End: until}))
+	sub.Pending = pending
 }
 
 // monthsLater stays within the month: a month after 31 January is the last day of February.

@@ -49,6 +49,8 @@ func (s *Server) switches() []button {
 		{"accept-key", "Accept the key again", a.KeyExpired, set(func() { a.KeyExpired = false })},
 		{"refuse", "Refuse new checkouts", !a.RefusesSessions, set(func() { a.RefusesSessions = true })},
 		{"accept", "Accept checkouts again", a.RefusesSessions, set(func() { a.RefusesSessions = false })},
+		{"remove-terms", "Remove the URL of the terms", !a.NoTermsURL, set(func() { a.NoTermsURL = true })},
+		{"add-terms", "Add the URL of the terms", a.NoTermsURL, set(func() { a.NoTermsURL = false })},
 		{"keep-unpaid", "Keep unpaid memberships", a.AfterRetries == "", set(func() { a.AfterRetries = "unpaid" })},
 		{"end-unpaid", "End unpaid memberships", a.AfterRetries != "", set(func() { a.AfterRetries = "" })},
 	})

@@ -60,6 +60,7 @@ type state struct {
 	Ahead         time.Duration // of the real time
 	Settings      Settings
 	Portals       []string
+	Products      map[string]string // the names of those that were made by themselves, by id
 	Sessions      []*session
 	Payments      []*Payment
 	Subscriptions []*Subscription

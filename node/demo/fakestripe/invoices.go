@@ -60,7 +60,7 @@ func (s *Server) draft(sub *Subscription, item line) *Invoice {
 
 	for _, l := range in.Lines {
 		if !sub.Free {
-			in.Due += l.Amount
+			in.Due += sub.session.withTax(l.Amount)
 		}
 	}
 

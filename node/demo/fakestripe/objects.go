@@ -50,6 +50,7 @@ func (s *Server) sessionObject(one *session, expand expansions) object {
 		"client_reference_id": orNull(one.Reference), "metadata": one.Metadata, "url": nil, "customer_details": nil,
 		"customer": orNull(one.customer()), "customer_email": orNull(one.FixedEmail),
 		"payment_intent": orNull(one.Payment), "subscription": orNull(one.Subscription)}
+	one.addOptions(out)
 	switch one.Status {
 	case "open":
 		out["url"] = s.pageOf(one)

@@ -1,6 +1,7 @@
 package fakestripe
 
 import (
+	"cmp"
 	"fmt"
 	"net/url"
 	"slices"
@@ -16,7 +17,8 @@ func collectionMethod(isSent bool) string {
 // subscriptionObject follows the flexible billing mode, which is the default: the portal sets only cancel_at.
 func subscriptionObject(sub *Subscription) object {
 	price := object{"object": "price", "unit_amount": sub.Amount, "currency": sub.session.Currency,
-		"recurring": object{"interval": sub.Every, "interval_count": 1}}
+		"tax_behavior": cmp.Or(sub.session.TaxBehavior, "unspecified"),
+		"recurring":    object{"interval": sub.Every, "interval_count": 1}}
 	item := object{"id": "si" + sub.ID[3:], "object": "subscription_item", "quantity": 1, "price": price,
 		"current_period_start": sub.PeriodStart.Unix(), "current_period_end": sub.PeriodEnd.Unix()}
 	out := object{"id": sub.ID, "object": "subscription", "created": sub.Created.Unix(), "status": sub.Status,

@@ -66,15 +66,7 @@ func (s *Server) CancelAt(ref string, at time.Time) error {
 
 // GiveTrial replaces the current period with a free one, without proration. That adds a paid invoice of 0.
 func (s *Server) GiveTrial(ref string, until time.Time) error {
-	return s.update(ref, func(sub *Subscription) {
-		sub.Status, sub.PeriodStart = "trialing", s.now()
-		sub.anchorAt(until)
-
-		pending := sub.Pending // they wait for the next renewal
-		sub.Pending = nil
-		s.finalize(s.draft(sub, line{Start: s.now(), End: until}))
-		sub.Pending = pending
-	})
+	return s.update(ref, func(sub *Subscription) { s.beginTrial(sub, until) })
 }
 
 // PauseCollection says what becomes of new invoices: void, keep_as_draft or mark_uncollectible. An empty behavior resumes.

@@ -71,7 +71,8 @@ func (s *Server) press(r *http.Request) (next string, err error) {
 
 	switch button := r.FormValue("button"); button {
 	case "pay":
-		err = s.Pay(id, Buyer{Name: r.FormValue("name"), Email: email})
+		err = s.Pay(id, Buyer{Name: r.FormValue("name"), Email: email, TaxID: r.FormValue("tax_id"),
+			DoesNotConsent: r.FormValue("consent") == ""})
 		_ = s.changeSession(id, func(one *session) error { next = one.SuccessURL; return nil }) // Pay has reported its error
 		return next, err
 	case "cancel", "continue":
@@ -209,5 +210,6 @@ func (s *Server) receiptView(id string) object {
 	}
 	of := s.sessionAt(p.Session)
 	return object{"Product": of.Product, "Price": formatPrice(p.Amount, of.Currency), "Email": of.Buyer.Email,
-		"Day": p.Created.Format(dayFormat)}
+		"TaxID": of.Buyer.TaxID,
+		"Day":   p.Created.Format(dayFormat)}
 }

@@ -17,6 +17,7 @@ type session struct {
 	FixedEmail                           string // the buyer cannot enter another
 	Buyer                                Buyer
 	Payment, Subscription                string
+	Options
 }
 
 // customer returns the id of the customer that a subscription makes; empty for a single payment.
@@ -41,6 +42,11 @@ type Payment struct {
 type Buyer struct {
 	Name, Email  string
 	FullDiscount bool
+	Declines     bool // the card passes Checkout's test, and fails at the end of a trial
+	// CodeFor is the only product that the buyer's promotion code takes everything off; empty without such a code.
+	CodeFor        string
+	TaxID          string
+	DoesNotConsent bool
 }
 
 var errNoSuch = errors.New("there is no such session, payment or subscription")
@@ -70,9 +76,15 @@ func (s *Server) Pay(ref string, b Buyer) error {
 		if one.Status != "open" {
 			return errors.New("this page has expired, or is paid already")
 		}
+		if err := one.check(b); err != nil {
+			return err
+		}
+
 		b.Email = cmp.Or(one.FixedEmail, b.Email)
+		b.FullDiscount = b.FullDiscount || b.CodeFor != ""
 		one.Status, one.Buyer = "complete", b
-		if b.FullDiscount {
+		one.Total = one.withTax(one.Amount)
+		if b.FullDiscount || one.TrialDays > 0 {
 			one.Total = 0
 		}
 

@@ -10,19 +10,22 @@ import (
 	"github.com/streamgate/streamgate/origin/rest"
 )
 
-// Shop has the brand, and what pages sell; *catalog.Catalog implements it.
+// Shop has the brand, and what pages sell.
 type Shop interface {
 	Storefront() model.Storefront
+	Footer() model.Footer
 	NoteEdgeBrand(ctx context.Context, b catalog.EdgeBrand) error
 	Promotions(ctx context.Context, on model.PromotedOn) (model.Promotions, error)
 }
 
-// storefront answers GET /facts/storefront?known=TIME. It sends only the time if the edge has that storefront.
+// storefront answers GET /facts/storefront?known=TIME. If the edge has that one, it gets only time and footer.
 func (s *Server) storefront(w http.ResponseWriter, r *http.Request) error {
 	front := s.Shop.Storefront()
 	if known, err := time.Parse(time.RFC3339Nano, r.URL.Query().Get("known")); err == nil && known.Equal(front.UpdatedAt) {
 		front = model.Storefront{UpdatedAt: front.UpdatedAt}
 	}
+
+	front.LegalTexts, front.Footer = model.LegalTexts{}, s.Shop.Footer()
 	return rest.Send(w, http.StatusOK, front)
 }
 

@@ -34,6 +34,8 @@ type accountPass struct {
 	claimBody
 	Link       string `json:"link_secret,omitempty"` // empty for a gift, and while the team withholds it
 	VideoCount int    `json:"video_count"`
+	// CancelToken is that of its membership's page, if that was ordered with the account's address.
+	CancelToken string `json:"cancel_token,omitempty"`
 }
 
 type otherPass struct {
@@ -68,7 +70,7 @@ func (s *Handlers) readAccount(w http.ResponseWriter, r *http.Request, in accoun
 	out := accountBody{Email: who.Email, Wallet: evm.Checksum(who.Wallet), Devices: who.Devices, MovesFrom: who.MovesFrom,
 		HomeURL: s.Cluster.HomeURL()}
 	if in.Passes {
-		if out.Passes, err = s.passesOfAccount(r.Context(), who.Wallet); err != nil {
+		if out.Passes, err = s.passesOfAccount(r.Context(), who.Account); err != nil {
 			return err
 		}
 		out.Others = s.otherPassesOf(who.Account)
@@ -78,11 +80,11 @@ func (s *Handlers) readAccount(w http.ResponseWriter, r *http.Request, in accoun
 	return rest.Send(w, http.StatusOK, out)
 }
 
-func (s *Handlers) passesOfAccount(ctx context.Context, w model.Wallet) (out []accountPass, _ error) {
+func (s *Handlers) passesOfAccount(ctx context.Context, a emaillogin.Account) (out []accountPass, _ error) {
 	reading, cancel := context.WithTimeout(ctx, orderWait) // of the chain, for all passes together
 	defer cancel()
 
-	all := s.Passes.Accounts.In(w)
+	all := s.Passes.Accounts.In(a.Wallet)
 	for _, p := range all[:min(len(all), maxAccountPasses)] {
 		one := accountPass{claimBody: newClaimBody(p.Collection, p.Order), Link: p.Secret}
 		one.State, one.InAccount = passes.OrderClaimed, true // also a gift, and until a replacement link is used
@@ -94,6 +96,9 @@ func (s *Handlers) passesOfAccount(ctx context.Context, w model.Wallet) (out []a
 		if p.Secret != "" {
 			standing = s.Passes.Claims.Standing(reading, p.Secret)
 			one.Membership = s.Cards.Membership(p.Order)
+		}
+		if one.Membership != nil && passes.IsSameBuyer(p.Email, a.Email) {
+			one.CancelToken = s.Cards.TokenOfMembership(p.Order)
 		}
 		if standing.Gone {
 			continue

@@ -57,6 +57,52 @@ func (s *Handlers) connectCards(w http.ResponseWriter, r *http.Request) error {
 	return s.getCards(w, r)
 }
 
+// setCardOptions answers PATCH /v1/cards with the fields of CardOptionChanges.
+func (s *Handlers) setCardOptions(w http.ResponseWriter, r *http.Request) error {
+	var in struct {
+		CancelPage     rest.Optional[bool]   `json:"cancel_page"`
+		WithdrawalPage rest.Optional[bool]   `json:"withdrawal_page"`
+		YearlyNotice   rest.Optional[bool]   `json:"yearly_notice"`
+		Consent        rest.Optional[bool]   `json:"consent"`
+		ConsentText    rest.Optional[string] `json:"consent_text"`
+		Invoices       rest.Optional[bool]   `json:"invoices"`
+	}
+	if err := s.whoPays(); err != nil {
+		return err
+	}
+	if err := rest.ReadJSON(w, r, &in); err != nil {
+		return err
+	}
+
+	detail := map[string]string{}
+	err := s.Cards.SetOptions(r.Context(), func(o *cards.Options) {
+		set := func(name string, option *bool, change rest.Optional[bool]) {
+			if change.Given {
+				*option = change.Value
+				detail[name] = strconv.FormatBool(change.Value)
+			}
+		}
+		set("cancel_page", &o.CancelPage, in.CancelPage)
+		set("withdrawal_page", &o.WithdrawalPage, in.WithdrawalPage)
+		set("yearly_notice", &o.YearlyNotice, in.YearlyNotice)
+		set("consent", &o.Consent, in.Consent)
+		set("invoices", &o.Invoices, in.Invoices)
+		if in.ConsentText.Given {
+			o.ConsentText = in.ConsentText.Value
+			detail["consent_text"] = in.ConsentText.Value
+		}
+	})
+	if err != nil {
+		return err
+	}
+
+	rest.NoteDetail(r, detail)
+	if err := s.Offers.PricesChanged(); err != nil { // edges then also read the footer again
+		return err
+	}
+	return s.getCards(w, r)
+}
+
 // disconnectCards answers DELETE /v1/cards?force=.
 func (s *Handlers) disconnectCards(w http.ResponseWriter, r *http.Request) error {
 	if err := s.whoPays(); err != nil {

@@ -43,6 +43,8 @@ type shopBody struct {
 	// MorePlans is true if that page may have sales of collections that were not made here.
 	MorePlans bool      `json:"more_plans,omitempty"`
 	Overlaps  []overlap `json:"overlaps,omitempty"`
+	// NoTrial says why the request's recipient would get no price's trial.
+	NoTrial cards.NoTrial `json:"no_trial,omitempty"`
 }
 
 // shopCourse is what the buyer is about to buy, and the way back to it.
@@ -101,6 +103,9 @@ func (s *Handlers) readCardSale(w http.ResponseWriter, r *http.Request, in saleR
 
 	if to, err := s.recipientOf(r, in.recipientBody); err == nil { // the checkout explains a bad one
 		out.Overlaps = s.overlapsOf(pass, to.Wallet, shop.Now)
+		if !to.Wallet.IsZero() && slices.ContainsFunc(shop.Sales, func(sale cards.Sale) bool { return sale.TrialDays > 0 }) {
+			out.NoTrial = s.Cards.WhyNoTrial(pass.Contract, to)
+		}
 	}
 
 	s.addPlans(&out, pass, from)

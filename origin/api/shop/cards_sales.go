@@ -9,6 +9,7 @@ import (
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/cards"
+	"github.com/streamgate/streamgate/origin/shop/cards/money"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
@@ -63,17 +64,21 @@ type cardSaleRequest struct {
 	Tax            bool   `json:"tax"`
 	NoResale       bool   `json:"no_resale"`
 	PromotionCodes bool   `json:"promotion_codes"`
+	TaxOnTop       bool   `json:"tax_on_top"`
+	TrialDays      int    `json:"trial_days"`
+	PassCodes      bool   `json:"pass_codes"`
 }
 
 // sellByCard answers POST /v1/passes/{contract}/card_sales.
 func (s *Handlers) sellByCard(w http.ResponseWriter, r *http.Request, c passes.Collection, in cardSaleRequest) error {
 	const op = "origin/api/shop.sellByCard"
-	price, err := cards.ParsePrice(in.Price)
+	price, err := money.ParsePrice(in.Price)
 	if err != nil {
 		return err
 	}
 
-	terms := cards.Terms{Price: price, Every: in.Every, Lasts: in.Lasts, Tax: in.Tax, NoResale: in.NoResale, PromotionCodes: in.PromotionCodes}
+	terms := cards.Terms{Price: price, Every: in.Every, Lasts: in.Lasts, NoResale: in.NoResale, TrialDays: in.TrialDays,
+		Tax: in.Tax, TaxOnTop: in.TaxOnTop, PromotionCodes: in.PromotionCodes, PassCodes: in.PassCodes}
 	if _, hasPasskeys := s.Cluster.PasskeyDomain(); in.NoResale && !hasPasskeys {
 		return fault.At(op, fault.Conflict, "/no_resale", "it sells only to passkeys, which do not work here: see 'streamgate doctor'")
 	}
@@ -94,7 +99,7 @@ func (s *Handlers) sellByCard(w http.ResponseWriter, r *http.Request, c passes.C
 	if err := s.Offers.PricesChanged(); err != nil {
 		return err
 	}
-	return rest.Send(w, http.StatusOK, cards.SaleFigures{Sale: sale, URL: s.Cards.URL(sale)})
+	return rest.Send(w, http.StatusOK, s.Cards.Describe(sale))
 }
 
 // endCardSale answers POST /v1/passes/{contract}/card_sales/{sale}:end.

@@ -1,6 +1,7 @@
 package shop
 
 import (
+	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/cards"
@@ -39,6 +40,18 @@ func (s *Handlers) PublicRoutes() []rest.Route {
 		{Pattern: "POST /v1/checkouts", Handle: fromViewer(s.sellsByCard, s.startCheckout)},
 		{Pattern: "POST /v1/checkouts:read", Handle: fromViewer(s.sellsByCard, s.readCheckout)},
 		{Pattern: "POST " + cards.WebhookPath, Handle: s.takeStripeEvent},
+		// cards_cancel.go: the forms are for anybody, and the rest for whoever has the token of an order.
+		{Pattern: "GET " + model.CancelPath, Handle: s.cancellationPage},
+		{Pattern: "GET " + model.WithdrawPath, Handle: s.cancellationPage},
+		{Pattern: "POST /v1/cancellations", Handle: fromViewer(s.sellsByCard, s.askToCancel)},
+		{Pattern: "POST /v1/cancellations:read", Handle: fromViewer(s.sellsByCard, s.readCancellation)},
+		{Pattern: "POST /v1/cancellations:confirm", Handle: fromViewer(s.sellsByCard, s.confirmCancellation)},
+		{Pattern: "POST /v1/cancellations:undo", Handle: fromViewer(s.sellsByCard, s.undoCancellation)},
+		{Pattern: "POST /v1/cancellations:rejoin", Handle: fromViewer(s.sellsByCard, s.rejoin)},
+		// The texts that creators have entered, for anybody.
+		{Pattern: "GET " + model.TermsPath, Handle: s.ClaimPage},
+		{Pattern: "GET " + model.PrivacyPath, Handle: s.ClaimPage},
+		{Pattern: "GET " + model.LegalNoticePath, Handle: s.ClaimPage},
 		// passes_profile.go: the addresses in the metadata of passes, which wallets and marketplaces call.
 		{Pattern: "GET /pass/{page}", Handle: with(s.passOfPage, s.passPage)},
 		{Pattern: "GET /pass/{page}/picture", Handle: with(s.passOfPage, s.publicPassPicture)},
@@ -121,6 +134,7 @@ func (s *Handlers) AccountRoutes() []rest.Route {
 		// cards.go. The key decides who gets the money, so only owners change it.
 		{Pattern: "GET /v1/cards", Scope: account.VideosRead, Handle: s.getCards},
 		{Pattern: "PUT /v1/cards", Scope: account.PeopleWrite, Handle: s.connectCards, Action: "cards.connect", Secret: true},
+		{Pattern: "PATCH /v1/cards", Scope: account.PeopleWrite, Handle: s.unrestricted(s.setCardOptions), Action: "cards.setOptions"},
 		{Pattern: "DELETE /v1/cards", Scope: account.PeopleWrite, Handle: s.unrestricted(s.disconnectCards), Action: "cards.disconnect"},
 		{Pattern: "GET /v1/card_orders", Scope: account.SessionsRead, Handle: s.listCardOrders},
 		{Pattern: "POST /v1/card_orders/{order}:refund", Scope: account.PeopleWrite, Handle: s.unrestricted(s.changeCardOrder((*cards.Service).Refund)),

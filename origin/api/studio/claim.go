@@ -7,6 +7,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/conf/brand"
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/net/webfile"
 )
 
@@ -14,6 +15,7 @@ import (
 type Look struct {
 	brand.Brand
 	Logo      []byte
+	Texts     model.LegalTexts
 	PublicURL string // of the origin, for link previews
 	SiteURL   string // of the viewers' pages, which have the covers and posters; may be empty
 	SendsMail bool   // buyers can ask for their links again
@@ -21,13 +23,14 @@ type Look struct {
 
 func (l Look) equals(other Look) bool {
 	return l.Brand == other.Brand && bytes.Equal(l.Logo, other.Logo) &&
-		l.SiteURL == other.SiteURL && l.SendsMail == other.SendsMail
+		l.Texts == other.Texts && l.SiteURL == other.SiteURL && l.SendsMail == other.SendsMail
 }
 
 // claimPage is the page in one look.
 type claimPage struct {
 	look     Look
-	page     *webfile.File // nil if it was not built
+	page     *webfile.File        // nil if it was not built
+	legal    map[string]legalPage // by path
 	policy   string
 	logo     *webfile.File
 	logoPath string // empty if there is no logo
@@ -40,13 +43,16 @@ func (p *Pages) DressIn(look func() Look) { p.look = look }
 func LogoPath(logo brand.Logo) string { return Base + "assets/" + logo.Name }
 
 // ClaimPage sends the page on which viewers claim a pass. The link's secret is in the fragment, so it is the same
-// for all links.
+// for all links. At the path of a legal page, it has that page's text.
 func (p *Pages) ClaimPage(w http.ResponseWriter, r *http.Request) error {
 	claim := p.claimPage()
 	if claim.page == nil {
 		return fault.New("origin/api/studio.ClaimPage", fault.NotFound, "this binary was built without the page")
 	}
 	w.Header().Set("Content-Security-Policy", claim.policy)
+	if legal, isLegal := claim.legal[r.URL.Path]; isLegal {
+		return legal.send(w, r)
+	}
 	if r.URL.Path != "/account" { // the sign-in window of an embedded player passes through it, and must keep its opener
 		w.Header().Set("Cross-Origin-Opener-Policy", "same-origin-allow-popups")
 	}
@@ -74,6 +80,7 @@ func (p *Pages) claimPage() *claimPage {
 		}
 		page := look.Dress(built.Plain, brand.Dressing{LogoPath: c.logoPath, Head: preview})
 		c.page = webfile.New(built.ContentType, webfile.Hash(page), page)
+		c.legal = legalPages(look, look.Dress(built.Plain, brand.Dressing{LogoPath: c.logoPath}), built.ContentType)
 		c.policy = strings.Replace(policy, "style-src 'self'", "style-src 'self'"+brand.Sources(brand.InlineStyle, page), 1)
 		c.policy = strings.Replace(c.policy, "img-src 'self'", strings.TrimSpace("img-src 'self' "+look.SiteURL), 1)
 	}

@@ -133,18 +133,28 @@ func (s *Service) Connect(ctx context.Context, key, by string, force bool) error
 	next.isChecked = true
 	hasMembers := len(s.selectOrders(func(o order) bool { return o.Every != "" })) > 0
 	if hasMembers && next.PortalURL == "" {
-		if next.PortalURL, err = next.api.AddPortal(ctx); err != nil { // the next checkout of a membership tries again
+		if next.PortalURL, err = next.api.AddPortal(ctx, s.currentOptions().Invoices); err != nil { // the next checkout of a membership tries again
 			s.cfg.Log.Warn("portal for members not set up", zap.Error(err))
 		}
 	}
 	next.SealedKey = s.cfg.Secrets.Seal([]byte(key), aboutKey)
-	return s.switchTo(next)
+	if err := s.switchTo(next); err != nil {
+		return err
+	}
+
+	s.rehearseAll(ctx, next)
+	return nil
 }
 
 // switchTo stores an account, and has all work that waits tried with its key.
 func (s *Service) switchTo(next account) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if isFirst := s.options == nil && s.account == nil && len(s.sales) == 0; isFirst {
+		if err := s.storeOptions(firstOptions()); err != nil {
+			return err
+		}
+	}
 	if err := s.put(accountRow, next); err != nil {
 		return err
 	}

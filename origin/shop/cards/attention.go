@@ -74,6 +74,13 @@ func (o order) advice() string {
 		return "Stripe has not charged the member's invoice for three days: charge or void it there, or the pass runs out"
 	case entitlement.EndedEarly:
 		return "the membership has ended early, over a week after a partial refund, and keeps its period: take the pass back if it should not"
+	case entitlement.Withdrawn:
+		return "the customer has withdrawn from this purchase, and confirmed that: refund it, or tell them why not"
+	case entitlement.WithdrawalUnconfirmed:
+		return "somebody has withdrawn from this purchase with the customer's address, and the customer has been emailed. " +
+			"A refund ends the pass for good, so first give them a few days to answer, or ask them"
+	case entitlement.ChargedAfterCancelling:
+		return "the member cancelled before the last payment, but Stripe could not be told in time: refund it"
 	case entitlement.RenewedByHand:
 		return "the money has gone back, but the pass stays because it was renewed by hand: take it back if it should not"
 	}

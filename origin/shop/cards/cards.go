@@ -15,11 +15,15 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/shop/cards/money"
 	"github.com/streamgate/streamgate/origin/shop/cards/stripe"
 	"github.com/streamgate/streamgate/origin/shop/due"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 	"github.com/streamgate/streamgate/origin/shop/quota"
 )
+
+// Money is an amount in a currency.
+type Money = money.Value
 
 // Store has the rows of the bucket "cards"; a *kv.Bucket is one.
 type Store interface {
@@ -33,7 +37,7 @@ type Sealer interface {
 	Open(sealed []byte, about string) ([]byte, error)
 }
 
-// Config configures a Service. All fields but Transport, PublicURL, SendLink, TokensOf and WhyPaused are required.
+// Config configures a Service. All fields but Transport, PublicURL, Mail, TermsURL, TokensOf and WhyPaused are required.
 type Config struct {
 	Store        Store
 	Passes       *passes.Service
@@ -45,9 +49,9 @@ type Config struct {
 	PollInterval time.Duration
 	IsTestChain  func(model.ChainID) bool
 	Tell         func(context.Context, ...model.Event) error // ignores an event whose key it has seen
-	// SendLink emails a link, once for each payment; nil without email.
-	SendLink func(_ passes.Order, _ FirstPayment, portalURL string) error
-	Log      *zap.Logger
+	Mail         Mail                                        // nil if the origin can have no mail server
+	TermsURL     func() string                               // of the site; empty if it has none
+	Log          *zap.Logger
 	// TokensOf asks a watcher for the ids of a wallet's tokens.
 	TokensOf func(context.Context, model.TokenRef, model.Wallet) ([]string, error)
 	// WhyPaused says why the passes of a chain cannot be delivered or used now, and is empty if they can.
@@ -60,6 +64,8 @@ type Service struct {
 	startedAt    time.Time
 	attempts     quota.Counter // the unpaid checkouts, by network address
 	historyReads quota.Counter // the orders that Payments has read, by wallet
+	askers       quota.Counter // the requests from the form, by network address
+	repeats      quota.Counter // what the form and the pages of orders cause, by order
 
 	settler      *due.Scheduler[string] // of the triggers
 	failures     atomic.Int64           // of triggers and stops, since the last success
@@ -67,6 +73,7 @@ type Service struct {
 	stopper      *due.Scheduler[string] // of the stops
 	changes      sync.Map               // has each passes.Change that the reconciler has yet to see
 	pollNow      due.Signal
+	requested    due.Signal
 	hasPolled    atomic.Bool   // the first poll has ended, with any result
 	hasChecked   atomic.Bool   // so has the check of the key that follows it
 	caughtUp     chan struct{} // closes when what the first poll has found has been tried
@@ -96,6 +103,13 @@ type Service struct {
 	problems   map[string]string // by the work that has failed; see status.go
 	lastLogged string            // of those, so that an outage is not logged for each order
 
+	options        *Options               // nil if none were ever stored
+	hasMemberships bool                   // any sale or order is one
+	byTrial        index                  // by order.Trial
+	declarations   map[string]declaration // by order
+	requests       map[string]Request     // from the form, which wait
+	noticedAt      map[string]time.Time   // when an order last had a notice
+
 	refusedRead string // the trigger whose session the key was last not allowed to read; empty after a success
 }
 
@@ -107,13 +121,18 @@ type tokenRef struct {
 
 // Rows of the bucket "cards".
 const (
-	accountRow    = "account"
-	saleRows      = "sale/"
-	orderRows     = "order/"
-	problemRows   = "problem/"
-	triggerRows   = "trigger/"
-	stopRows      = "stop/"
-	rowsPerChange = 500 // keeps a transaction below the database's limit
+	accountRow      = "account"
+	optionsRow      = "options"
+	saleRows        = "sale/"
+	newSaleRows     = "sale2/" // release 0.5 ignores them, and so does not sell on terms that it would misread
+	orderRows       = "order/"
+	problemRows     = "problem/"
+	triggerRows     = "trigger/"
+	stopRows        = "stop/"
+	declarationRows = "declaration/"
+	requestRows     = "request/"
+	noticeRows      = "notice/"
+	rowsPerChange   = 500 // keeps a transaction below the database's limit
 )
 
 // Open reads the account, the sales and the orders. The caller must run the Service.
@@ -130,6 +149,9 @@ func Open(cfg Config) (*Service, error) {
 		byToken: map[tokenRef]string{}, flagged: map[string]bool{}, problems: map[string]string{},
 		pending: map[string]*waiting{}, triggers: map[string]*trigger{}, seen: map[string]time.Time{},
 		busy: map[string]chan struct{}{}, holds: map[string]hold{}, stops: map[string]bool{}, histories: map[string]history{}}
+	s.askers.Window, s.repeats.Window = time.Hour, quota.Day
+	s.requested, s.requests = due.NewSignal(), map[string]Request{}
+	s.byTrial, s.declarations, s.noticedAt = index{}, map[string]declaration{}, map[string]time.Time{}
 	s.noteCaughtUp = sync.OnceFunc(func() { close(s.caughtUp) })
 	s.settler = due.New(due.Config[string]{Tasks: s.triggerTasks, Width: atOnce, Retry: due.Backoff{Min: minPause, Max: maxPause}})
 	s.reconciler = due.New(due.Config[string]{Tasks: s.orderTasks, Width: atOnce, Retry: due.Backoff{Min: minPause, Max: time.Minute}})
@@ -157,6 +179,8 @@ func (s *Service) Run(ctx context.Context) error {
 	all.Go(func() { due.Repeat(ctx, due.Backoff{Min: minPause, Max: every}, s.pollNow, s.pollIfConnected) })
 	all.Go(func() { due.Repeat(ctx, due.Backoff{Min: every, Max: every}, nil, s.review) })
 	all.Go(func() { due.Repeat(ctx, due.Backoff{Max: recheckEvery}, nil, s.recheck) })
+	all.Go(func() { due.Repeat(ctx, due.Backoff{Min: minPause, Max: time.Minute}, s.requested, s.answerRequests) })
+	all.Go(func() { due.Repeat(ctx, due.Backoff{Min: every, Max: every}, nil, s.sendNotices) })
 	all.Wait()
 	return nil
 }
@@ -165,10 +189,22 @@ func (s *Service) load(key string, value []byte) (err error) {
 	switch {
 	case key == accountRow:
 		s.account, err = s.openAccount(value)
-	case strings.HasPrefix(key, saleRows):
+	case key == optionsRow:
+		err = json.Unmarshal(value, &s.options)
+	case strings.HasPrefix(key, saleRows), strings.HasPrefix(key, newSaleRows):
 		var sale Sale
 		err = json.Unmarshal(value, &sale)
-		s.sales[sale.ID] = sale
+		s.keepSale(sale)
+	case strings.HasPrefix(key, declarationRows):
+		var d declaration
+		err = json.Unmarshal(value, &d)
+		s.declarations[strings.TrimPrefix(key, declarationRows)] = d
+	case strings.HasPrefix(key, requestRows):
+		err = s.loadRequest(strings.TrimPrefix(key, requestRows), value)
+	case strings.HasPrefix(key, noticeRows):
+		var at time.Time
+		err = json.Unmarshal(value, &at)
+		s.noticedAt[strings.TrimPrefix(key, noticeRows)] = at
 	case strings.HasPrefix(key, orderRows):
 		var o order
 		err = json.Unmarshal(value, &o)

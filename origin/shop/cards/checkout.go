@@ -80,6 +80,8 @@ type NewCheckout struct {
 	IsAnother bool
 	// IsBacked reports whether the maker of an unused link still backs it. Nil stands for all.
 	IsBacked func(passes.Order) bool
+
+	payer string // the address that Stripe is given for a member who is not signed in
 }
 
 // Checkout is where a buyer pays.
@@ -93,14 +95,23 @@ type Checkout struct {
 // /replaces (it is too early for a shorter plan), /deliver (not to email accounts) or /address (the account's address
 // has the pass elsewhere).
 func (s *Service) Checkout(ctx context.Context, n NewCheckout) (Checkout, error) {
-	const op = "origin/shop/cards.Checkout"
 	sale, err := s.saleWith(n.Sale)
 	if err != nil {
 		return Checkout{}, err
 	}
+	if !sale.IsOpen() {
+		return Checkout{}, errSaleEnded
+	}
+	return s.checkout(ctx, sale, n)
+}
+
+var errSaleEnded = fault.At("origin/shop/cards.Checkout", fault.Conflict, "/sale", "the sale has ended")
+
+func (s *Service) checkout(ctx context.Context, sale Sale, n NewCheckout) (Checkout, error) {
+	const op = "origin/shop/cards.Checkout"
 	a, err := s.connected()
-	if err != nil || !sale.IsOpen() {
-		return Checkout{}, fault.At(op, fault.Conflict, "/sale", "the sale has ended")
+	if err != nil {
+		return Checkout{}, errSaleEnded
 	}
 
 	if isPaid, err := s.closeEarlier(ctx, n.Earlier, sale); err != nil || isPaid {
@@ -138,6 +149,12 @@ func (s *Service) Checkout(ctx context.Context, n NewCheckout) (Checkout, error)
 		return Checkout{}, fault.Wrap(op, err)
 	}
 
+	unlock, err := s.grantTrial(ctx, sale, &t)
+	if err != nil {
+		return Checkout{}, s.forBuyer(ctx, sale, err)
+	}
+	defer unlock()
+
 	comesBack := t.PassOrder != t.Order
 	switch err := s.cfg.Passes.Checkouts.Hold(t.Contract, t.Order, comesBack); {
 	case isSoldOut(err):
@@ -161,6 +178,12 @@ func (s *Service) open(ctx context.Context, a account, sale Sale, t signedOrder,
 		return "", err
 	}
 	session, err := a.api.CreateSession(ctx, n)
+	if n.ProductID != "" && fault.KindOf(err) == fault.NotFound { // the seller has deleted it
+		if err := a.api.AddProduct(ctx, n.ProductID, n.Product); err != nil {
+			return "", err
+		}
+		session, err = a.api.CreateSession(ctx, n)
+	}
 	if err != nil {
 		return "", err
 	}
@@ -179,9 +202,13 @@ func (s *Service) forBuyer(ctx context.Context, sale Sale, err error) error {
 }
 
 func (s *Service) sessionFor(sale Sale, name string, t signedOrder, from NewCheckout) stripe.NewSession {
-	n := s.newSession(sale, name)
+	n := s.newSession(sale, name, s.currentOptions(), from.Language)
 	n.Reference, n.Metadata, n.Labels = t.Order, s.metadataOf(t), map[string]string{orderLabel: t.Order}
-	n.Email = t.To.Email
+	n.Email = cmp.Or(t.To.Email, from.payer)
+	if t.Trial != "" {
+		n.TrialDays = sale.TrialDays
+	}
+
 	if from.Video != "" {
 		n.CancelURL += "&video=" + url.QueryEscape(string(from.Video))
 	}

@@ -8,5 +8,7 @@
 //  2. Package entitlement decides what a holder should have, from all of her orders (holder.go).
 //  3. reconcile makes her pass and her subscriptions agree with that.
 //
+// Customers cancel and withdraw on the site's own pages (cancel.go), and get notices before some payments (notices.go).
+//
 // Minting, renewing and burning are left to origin/shop/passes, and so are the buyer's name, address and wallet.
 package cards

@@ -7,6 +7,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/shop/cards/entitlement"
+	"github.com/streamgate/streamgate/origin/shop/cards/money"
 )
 
 // recently is the time over which new members and cancellations are counted.
@@ -16,8 +17,8 @@ const recently = 30 * 24 * time.Hour
 type Figures struct {
 	Sales []SaleFigures `json:"card_sales"` // the newest first
 	// Income is from single payments, less refunds and disputes.
-	Income  Sums     `json:"income"`
-	Members *Members `json:"members,omitempty"` // nil if no membership was ever on sale
+	Income  money.Sums `json:"income"`
+	Members *Members   `json:"members,omitempty"` // nil if no membership was ever on sale
 	// Problem says why no checkout can start now.
 	Problem string `json:"problem,omitempty"`
 }
@@ -25,17 +26,23 @@ type Figures struct {
 // SaleFigures is a sale as its creator follows it.
 type SaleFigures struct {
 	Sale
-	URL  string `json:"url"`
-	Sold int    `json:"sold"` // paid orders, except refunded and disputed ones
+	URL     string `json:"url"`
+	Sold    int    `json:"sold"`                     // paid orders, except refunded and disputed ones
+	Product string `json:"stripe_product,omitempty"` // with PassCodes
+}
+
+// Describe leaves out how many are sold.
+func (s *Service) Describe(sale Sale) SaleFigures {
+	return SaleFigures{Sale: sale, URL: s.URL(sale), Product: sale.product()}
 }
 
 // Members counts memberships.
 type Members struct {
-	Count         int  `json:"count"`    // whose paid period has not ended
-	PastDue       int  `json:"past_due"` // whose last payment has failed
-	New           int  `json:"new"`
-	Cancellations int  `json:"cancellations"`
-	MonthlyIncome Sums `json:"monthly_income"`
+	Count         int        `json:"count"`    // whose paid period has not ended
+	PastDue       int        `json:"past_due"` // whose last payment has failed
+	New           int        `json:"new"`
+	Cancellations int        `json:"cancellations"`
+	MonthlyIncome money.Sums `json:"monthly_income"`
 	Renewals
 }
 
@@ -43,7 +50,7 @@ type Members struct {
 func (s *Service) Figures(contract model.Address) Figures {
 	a, _ := s.connected() // without an account, all orders count
 	now := s.now()
-	out, sold, members := Figures{Sales: []SaleFigures{}, Income: Sums{}}, map[string]int{}, Members{MonthlyIncome: Sums{}}
+	out, sold, members := Figures{Sales: []SaleFigures{}, Income: money.Sums{}}, map[string]int{}, Members{MonthlyIncome: money.Sums{}}
 	counts := func(o order) bool { return o.Contract == contract && o.State != Unpaid && (!o.Test || !a.Live) }
 	for _, o := range s.selectOrders(counts) {
 		if !o.isReversed() {
@@ -53,11 +60,13 @@ func (s *Service) Figures(contract model.Address) Figures {
 			members.add(o, s.membershipOf(o), now)
 			out.Members = &members
 		} else if !o.isReversed() {
-			out.Income.add(Money{o.Amount.Amount - o.Refunded, o.Amount.Currency})
+			out.Income.Add(money.Of(o.Amount.Amount-o.Refunded, o.Amount.Currency))
 		}
 	}
 	for _, sale := range s.salesOf(contract) {
-		out.Sales = append(out.Sales, SaleFigures{sale, s.URL(sale), sold[sale.ID]})
+		one := s.Describe(sale)
+		one.Sold = sold[sale.ID]
+		out.Sales = append(out.Sales, one)
 		if sale.Every != "" {
 			out.Members = &members
 		}
@@ -106,6 +115,6 @@ func (m *Members) add(o order, standing *model.Membership, now time.Time) {
 		if o.Every == "year" {
 			monthly.Amount = (monthly.Amount + 6) / 12
 		}
-		m.MonthlyIncome.add(monthly)
+		m.MonthlyIncome.Add(monthly)
 	}
 }

@@ -31,20 +31,24 @@ type subscription struct {
 // StopRenewing ends a membership without taking paid days. Repeating it changes nothing.
 func (s *Service) StopRenewing(ctx context.Context, id string) (Order, error) {
 	const op = "origin/shop/cards.StopRenewing"
-	return s.act(ctx, op, id, func(o order) error {
-		if o.Every == "" {
-			return fault.New(op, fault.Conflict, "this order was paid once, and does not renew")
-		}
-		if err := s.read(ctx, id, ""); err != nil {
-			return err
-		}
+	return s.act(ctx, op, id, func(o order) error { return s.stopRenewing(ctx, o) })
+}
 
-		o, _ = s.orderWith(id)
-		if next := s.successorOf(o); !o.Subscription.Runs() && next.Subscription.Runs() {
-			return fault.New(op, fault.Conflict, "this membership has ended, and the member now pays with order %s", next.ID)
-		}
-		return s.stop(ctx, o, o.Subscription.StopRenewing())
-	})
+// stopRenewing needs the order's pass to be locked.
+func (s *Service) stopRenewing(ctx context.Context, o order) error {
+	const op = "origin/shop/cards"
+	if o.Every == "" {
+		return fault.New(op, fault.Conflict, "this order was paid once, and does not renew")
+	}
+	if err := s.read(ctx, o.ID, ""); err != nil {
+		return err
+	}
+
+	o, _ = s.orderWith(o.ID)
+	if next := s.successorOf(o); !o.Subscription.Runs() && next.Subscription.Runs() {
+		return fault.New(op, fault.Conflict, "this membership has ended, and the member now pays with order %s", next.ID)
+	}
+	return s.stop(ctx, o, o.Subscription.StopRenewing())
 }
 
 // stop ends the subscription of an order, whose pass must be locked.
@@ -130,7 +134,7 @@ func (s *Service) membershipOf(o order) *model.Membership {
 
 	a, _ := s.connected() // without an account there is no portal
 	m := o.Subscription.Standing(s.now())
-	m.Price, m.Every = o.Price.String(), o.Every
+	m.Price, m.Every, m.TaxOnTop = o.Price.String(), o.Every, o.TaxOnTop
 	m.PortalURL, m.InvoiceURL = a.PortalURL, o.Subscription.InvoiceURL
 
 	isStopped := m.State == model.MembershipEnding || m.State == model.MembershipEnded

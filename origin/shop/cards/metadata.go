@@ -39,8 +39,9 @@ type signedOrder struct {
 	PasskeyDomain string
 	// Collection is zero in the sessions of release 0.5.
 	Collection adoption.Identity
-	// Language is not signed, because a change does no harm.
+	// Language and Trial are not signed, because a change does no harm.
 	Language locale.Language
+	Trial    string // as in order
 }
 
 // mac returns 160 bits, in letters and digits.
@@ -92,6 +93,7 @@ func (s *Service) metadataOf(t signedOrder) map[string]string {
 	set("lasts", strconv.FormatInt(t.Lasts, 10))
 	set("no_resale", strconv.FormatBool(t.NoResale))
 	set("language", string(t.Language))
+	set("trial", t.Trial)
 	set("wallet", t.To.Wallet.String())
 	if p := t.To.Passkey; p != (passes.Credential{}) {
 		key, _ := p.Key.MarshalText() // cannot fail
@@ -147,6 +149,7 @@ func (s *Service) signedOrderOf(metadata map[string]string) (t signedOrder, ours
 		_ = json.Unmarshal([]byte(get("collection")), &t.Collection)
 	}
 	t.Language = locale.Of(get("language"))
+	t.Trial = get("trial")
 	t.To.IsAccount = hmac.Equal([]byte(get("account_signature")), []byte(s.signAccount(t.Order)))
 	return t, true
 }

@@ -23,7 +23,7 @@ const (
 	Disputed    State = "disputed"
 )
 
-// order is a Checkout Session, as it was last read. Once it is paid, it says nothing about its buyer.
+// order is a Checkout Session, as it was last read. Once it is paid, it does not name its buyer.
 type order struct {
 	ID string `json:"id"`
 	// PassOrder is the id of its pass's order. That is ID, unless a member has come back.
@@ -61,6 +61,10 @@ type order struct {
 	// FailedPart describes a failed refund that Refund would not repeat: a partial one, or that of an earlier payment.
 	FailedPart string `json:"failed_part,omitempty"`
 
+	Consent  string `json:"consent,omitempty"`    // the sentence that its buyer has accepted
+	TaxOnTop bool   `json:"tax_on_top,omitempty"` // of a membership's Price
+	Trial    string `json:"trial,omitempty"`      // the trialKey of its buyer, if it has begun with a trial
+
 	// AwaitsClaim is true if it was bought as a link, until its pass has arrived or is cancelled.
 	AwaitsClaim bool `json:"awaits_claim,omitempty"`
 	// ComparesAddress is false for the checkouts of release 0.5.
@@ -90,6 +94,7 @@ func (t signedOrder) order(session string, live bool) order {
 	o := order{ID: t.Order, PassOrder: t.PassOrder, Sale: t.Sale, Contract: t.Contract, Price: t.Price, Every: t.Every,
 		Replaces: t.Replaces, Session: session, Test: !live, State: Unpaid, Since: time.Now().UTC()}
 	o.AwaitsClaim = t.To.Wallet.IsZero()
+	o.Trial = t.Trial
 	if t.To.IsAccount {
 		o.Account = t.To.Wallet
 	}
@@ -105,6 +110,15 @@ func (o order) isPending() bool { return o.State == Unpaid || o.isOwed() || o.Un
 // tell adds an event about an order. Call it before the change is stored, so that no crash loses it. An order has one
 // event of each type for each invoice, but one order.refunded for each full refund.
 func (s *Service) tell(ctx context.Context, what model.EventType, o order) error {
+	var refundedAt time.Time
+	if what == model.OrderRefunded { // a refund can fail, and be repeated
+		refundedAt = o.Money.RefundedAt
+	}
+	return s.tellAt(ctx, what, o, refundedAt)
+}
+
+// tellAt is tell for something that can happen again, at another time.
+func (s *Service) tellAt(ctx context.Context, what model.EventType, o order, at time.Time) error {
 	c, _ := s.cfg.Passes.Collections.Get(o.Contract) // a restored database may lack it
 	pass, _ := s.cfg.Passes.Holders.OfOrder(o.Contract, o.PassOrder)
 	data := model.OrderData{PassData: model.PassData{Chain: c.Chain, Contract: o.Contract, Token: o.Token, Order: o.ID},
@@ -114,8 +128,8 @@ func (s *Service) tell(ctx context.Context, what model.EventType, o order) error
 	}
 	raw, _ := json.Marshal(data) // cannot fail
 	e := model.Event{Type: what, Time: time.Now().UTC(), Data: raw, Key: o.ID + "/" + string(what) + "/" + o.Subscription.Invoice}
-	if what == model.OrderRefunded { // a refund can fail, and be repeated
-		e.Key += o.Money.RefundedAt.Format("/20060102150405")
+	if !at.IsZero() || what == model.OrderRefunded {
+		e.Key += at.Format("/20060102150405.999")
 	}
 	if pass.ID != "" { // an erased wallet stays erased
 		e.Wallet = pass.Wallet

@@ -58,6 +58,10 @@ func (s *Service) keep(o order) {
 	}
 
 	s.byPass.add(o.PassOrder, o.ID)
+	s.hasMemberships = s.hasMemberships || o.Every != ""
+	if o.Trial != "" {
+		s.byTrial.add(o.Trial, o.ID)
+	}
 	if o.Replaces != "" && o.State != Unpaid {
 		s.byReplaced.add(o.Replaces, o.ID)
 	}
@@ -96,6 +100,7 @@ func (s *Service) abandon(session string) error {
 
 	delete(s.orders, o.ID)
 	s.byPass.remove(o.PassOrder, o.ID)
+	s.byTrial.remove(o.Trial, o.ID)
 	delete(s.byRef, session)
 	delete(s.pending, o.ID)
 	delete(s.holds, o.ID)

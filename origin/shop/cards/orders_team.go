@@ -30,13 +30,25 @@ type Order struct {
 	Replaces    string `json:"replaces,omitempty"`
 	DuplicateOf string `json:"duplicate_of,omitempty"`
 	Attention   string `json:"attention,omitempty"` // Detail then says what to do
+
+	Consent     string    `json:"consent,omitempty"`
+	HadTrial    bool      `json:"had_trial,omitempty"`
+	CancelledAt time.Time `json:"cancelled_at,omitzero"` // on the site's own pages
+	WithdrawnAt time.Time `json:"withdrawn_at,omitzero"`
 }
 
 func (s *Service) view(o order) Order {
 	out := Order{ID: o.ID, Sale: o.Sale, Contract: o.Contract, Token: o.Token, State: o.State, Detail: s.detailOf(o),
 		Amount: o.Amount, Payment: o.Payment, Test: o.Test, CreatedAt: o.PaidAt, Membership: s.membershipOf(o),
 		Replaces: o.Replaces, DuplicateOf: cmp.Or(o.DuplicateOf, o.SameAddressAs), Attention: string(o.attention())}
-	out.Refunded = o.Amount.part(o.Refunded)
+	out.Refunded = o.Amount.Part(o.Refunded)
+	out.Consent, out.HadTrial = o.Consent, o.Trial != ""
+
+	d := s.declarationOf(o.ID)
+	out.WithdrawnAt = d.WithdrawnAt
+	if !s.willBeCharged(o) { // otherwise the member has continued it at Stripe
+		out.CancelledAt = d.CancelledAt
+	}
 	if out.Membership != nil {
 		out.Membership.InvoiceURL = "" // it shows the member's name and address to whoever has it
 	}

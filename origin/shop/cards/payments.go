@@ -9,6 +9,7 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/shop/cards/money"
 	"github.com/streamgate/streamgate/origin/shop/cards/stripe"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
@@ -90,15 +91,7 @@ func (s *Service) Payments(ctx context.Context, w model.Wallet, email string) []
 
 func (o order) lastPayment() Payment {
 	return Payment{Amount: o.Amount, Every: o.Every, PaidAt: cmp.Or(o.Money.ChargedAt, o.PaidAt),
-		Refunded: o.Amount.part(o.Refunded)}
-}
-
-// part returns an amount of the same currency; zero for nothing.
-func (m Money) part(amount int64) Money {
-	if amount == 0 {
-		return Money{}
-	}
-	return Money{amount, m.Currency}
+		Refunded: o.Amount.Part(o.Refunded)}
 }
 
 // historyOf returns what was last read, unless the order has changed since, and otherwise what the order says.
@@ -125,6 +118,13 @@ func (s *Service) readHistory(ctx context.Context, o order) error {
 	if o.Every == "" {
 		only := h.last
 		only.ReceiptURL = session.Payment.Value.Charge.Value.ReceiptURL
+		if session.InvoiceID != "" { // its page has the receipt too
+			invoice, err := api.Invoice(ctx, session.InvoiceID)
+			if err != nil {
+				return err
+			}
+			only.ReceiptURL = cmp.Or(invoice.URL, only.ReceiptURL)
+		}
 		h.payments = []Payment{only}
 	} else if h.payments, err = readInvoices(ctx, api, o, session.CustomerID); err != nil {
 		return err
@@ -158,9 +158,9 @@ func readInvoices(ctx context.Context, api *stripe.Client, o order, customer str
 	}
 
 	for _, in := range invoices {
-		amount := moneyOf(in.Money(), in.Currency)
+		amount := money.Of(in.Money(), in.Currency)
 		out = append(out, Payment{Amount: amount, Every: o.Every, PaidAt: cmp.Or(in.Transitions.PaidAt, in.Created).UTC(),
-			Refunded: amount.part(refunded[in.Payment("paid")]), ReceiptURL: in.URL})
+			Refunded: amount.Part(refunded[in.Payment("paid")]), ReceiptURL: in.URL})
 	}
 	return out, nil
 }

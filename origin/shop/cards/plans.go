@@ -33,8 +33,12 @@ func (s *Service) Plan(id string) (model.OfferPlan, error) {
 }
 
 func (s *Service) planOf(sale Sale, c passes.Collection) model.OfferPlan {
+	if !c.EmailLogin { // nobody can get the trial any more
+		sale.TrialDays = 0
+	}
 	return model.OfferPlan{Kind: model.CardPlan, Chain: c.Chain, Pass: c.Contract, PassName: c.Name,
-		Sale: sale.ID, Price: sale.Price.String(), Every: sale.Every, Lasts: sale.Lasts, URL: s.URL(sale)}
+		Sale: sale.ID, Price: sale.Price.String(), Every: sale.Every, Lasts: sale.Lasts, URL: s.URL(sale),
+		TrialDays: sale.TrialDays, Tax: sale.Tax, TaxOnTop: sale.TaxOnTop}
 }
 
 // SaleAt returns the price to which a link leads, even under an earlier address of the origin.

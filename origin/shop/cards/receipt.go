@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/origin/shop/cards/entitlement"
 	"github.com/streamgate/streamgate/origin/shop/due"
 )
 
@@ -26,6 +27,9 @@ type FirstPayment struct {
 	Every  string    `json:"every,omitempty"`
 	Price  Money     `json:"price,omitzero"` // of a membership's renewals, before any discount
 	PaidAt time.Time `json:"paid_at"`
+
+	TaxOnTop   bool      `json:"tax_on_top,omitempty"` // of Price
+	TrialUntil time.Time `json:"trial_until,omitzero"`
 }
 
 // firstPayment is zero while the order is unpaid, and if an earlier release was the last to read it.
@@ -36,7 +40,10 @@ func (o order) firstPayment() FirstPayment {
 
 	out := FirstPayment{Amount: o.FirstAmount, Every: o.Every, PaidAt: o.PaidAt}
 	if o.Every != "" {
-		out.Price = o.Price
+		out.Price, out.TaxOnTop = o.Price, o.TaxOnTop
+	}
+	if o.Subscription.Status == entitlement.Trialing {
+		out.TrialUntil = o.Subscription.PeriodEnd
 	}
 	return out
 }

@@ -151,6 +151,7 @@ func (r *reconciliation) conclude(ctx context.Context, o order, isUnfinished boo
 	was := o.State
 	want := r.withChainSales(ctx, o, r.wanted.Orders[o.ID])
 	want = r.withSameAddress(&o, want)
+	want = r.withDeclaration(o, want)
 	o.Token = r.held[r.passOrder].Token
 	o.NextAt = want.NextAt
 	o.Substitute = want.Substitute

@@ -10,7 +10,8 @@ import (
 	"github.com/streamgate/streamgate/origin/shop/due"
 )
 
-// This file stops the renewals of a whole collection. Each takes several calls to Stripe, so the orders are stored and
+// This file stops the renewals of a whole collection, and those that members cancel.
+// Each takes several calls to Stripe, so the orders are stored and
 // worked off. They have a scheduler of their own, so that no new payment waits behind them.
 
 // stopsAtOnce leaves most of Stripe's rate limit to payments.
@@ -112,18 +113,40 @@ func (s *Service) stopTasks(yield func(due.Task[string]) bool) {
 }
 
 func (s *Service) runStop(ctx context.Context, id string) error {
-	_, err := s.StopRenewing(ctx, id)
+	_, err := s.act(ctx, "origin/shop/cards.runStop", id, func(o order) error {
+		s.mu.Lock()
+		isUndone := !s.stops[id]
+		s.mu.Unlock()
+		if isUndone {
+			return nil
+		}
 
-	// StopRenewing also refuses a membership that has ended meanwhile, so the order's state decides.
+		// stopRenewing also refuses a membership that has ended meanwhile, so the order's state decides.
+		err := s.stopRenewing(ctx, o)
+		if o, _ = s.orderWith(id); err != nil && o.Subscription.Runs() {
+			return err
+		}
+		if err := s.noteStopped(o); err != nil {
+			return err
+		}
+		return s.dropStop(id)
+	})
+
+	if _, exists := s.orderWith(id); !exists {
+		return s.dropStop(id)
+	}
+	return err
+}
+
+// dropStop ends the work of stopping an order's renewals.
+func (s *Service) dropStop(id string) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if err != nil && s.orders[id].Subscription.Runs() {
-		return err
-	}
-
 	if err := s.cfg.Store.Delete([]byte(stopRows + id)); err != nil {
 		return err
 	}
+
 	delete(s.stops, id)
+	s.clearProblem(stopWork + id)
 	return nil
 }

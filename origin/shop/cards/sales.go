@@ -3,12 +3,15 @@ package cards
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/locale"
+	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/origin/shop/cards/stripe"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
@@ -29,7 +32,15 @@ type Terms struct {
 	Tax            bool   `json:"tax,omitempty"`           // Stripe works out the tax that the price includes
 	NoResale       bool   `json:"no_resale,omitempty"`     // the pass stays on passkeys
 	PromotionCodes bool   `json:"promotion_codes,omitempty"`
+
+	TaxOnTop  bool `json:"tax_on_top,omitempty"` // with Tax: it is added to the price instead
+	TrialDays int  `json:"trial_days,omitempty"` // of a membership
+	// PassCodes, with PromotionCodes, sells the pass as one product at Stripe, to which a coupon can be limited.
+	PassCodes bool `json:"pass_codes,omitempty"`
 }
+
+// hasNewTerms reports whether release 0.5 would sell on other terms than these.
+func (t Terms) hasNewTerms() bool { return t.TaxOnTop || t.TrialDays > 0 || t.PassCodes }
 
 // Sale is a price of a pass. It sells until it is ended, as long as the collection has passes left.
 type Sale struct {
@@ -43,6 +54,15 @@ type Sale struct {
 // IsOpen reports whether the creator has not ended it.
 func (s Sale) IsOpen() bool { return s.EndedAt.IsZero() }
 
+// product returns the id of its pass's product at Stripe; empty if each checkout makes its own. It follows from the pass,
+// so a restored database finds the same.
+func (s Sale) product() string {
+	if !s.PassCodes {
+		return ""
+	}
+	return keyPrefix + s.Contract.String()
+}
+
 // URL returns the page on which it is bought.
 func (s *Service) URL(sale Sale) string {
 	return s.cfg.PublicURL + buyPage + sale.ID
@@ -54,6 +74,15 @@ func (t Terms) check(c passes.Collection) error {
 	switch {
 	case t.Lasts < 0 || t.Lasts > maxLasts:
 		return fault.At(op, fault.Invalid, "/lasts_seconds", "%d seconds: want a validity of up to 100 years", t.Lasts)
+	case t.TrialDays < 0 || t.TrialDays > maxTrialDays:
+		return fault.At(op, fault.Invalid, "/trial_days", "%d days: want up to %d", t.TrialDays, maxTrialDays)
+	case t.TrialDays > 0 && t.Every == "":
+		return fault.At(op, fault.Invalid, "/trial_days", "only a membership can begin with a trial")
+	case t.TrialDays > 0 && !c.EmailLogin:
+		return fault.At(op, fault.Conflict, "/trial_days",
+			"each customer gets one trial, and is known by their email account: turn email sign-in on for this pass")
+	case t.hasNewTerms() && compat.Held():
+		return compat.ErrHeld("a trial, tax on top or a code for one pass")
 	case t.Every == "":
 	case t.Every != "month" && t.Every != "year":
 		return fault.At(op, fault.Invalid, "/every", "%.20q: want month or year", t.Every)
@@ -79,6 +108,8 @@ func (s *Service) Sell(ctx context.Context, contract model.Address, t Terms) (Sa
 	if t.Every == "" {
 		t.Lasts = cmp.Or(t.Lasts, c.Lasts)
 	}
+	t.Tax = t.Tax || t.TaxOnTop
+	t.PromotionCodes = t.PromotionCodes || t.PassCodes
 
 	all, open := s.salesOf(contract), s.OpenSales(contract)
 	if i := slices.IndexFunc(open, func(was Sale) bool { return was.Terms == t }); i >= 0 {
@@ -102,11 +133,21 @@ func (s *Service) Sell(ctx context.Context, contract model.Address, t Terms) (Sa
 // rehearse starts a checkout that nobody sees. So the creator, and not the first buyer, learns that the price is below
 // Stripe's minimum, that Stripe Tax is not set up, or that the key lacks a permission.
 func (s *Service) rehearse(ctx context.Context, a account, sale Sale, name string) error {
+	return s.rehearseWith(ctx, a, sale, name, s.currentOptions())
+}
+
+func (s *Service) rehearseWith(ctx context.Context, a account, sale Sale, name string, options Options) error {
 	if err := s.setUpPortal(ctx, a, sale); err != nil {
 		return err
 	}
-	n := s.newSession(sale, name)
-	n.Reference = "rehearsal"
+	if sale.PassCodes {
+		if err := a.api.AddProduct(ctx, sale.product(), name); err != nil {
+			return err
+		}
+	}
+
+	n := s.newSession(sale, name, options, "")
+	n.Reference, n.TrialDays = "rehearsal", sale.TrialDays
 	session, err := a.api.CreateSession(ctx, n)
 	if err != nil {
 		return err
@@ -141,7 +182,11 @@ func (s *Service) setUpPortal(ctx context.Context, a account, sale Sale) error {
 	if sale.Every == "" || a.PortalURL != "" {
 		return nil
 	}
-	portal, err := a.api.AddPortal(ctx)
+	return s.addPortal(ctx, a, s.currentOptions().Invoices)
+}
+
+func (s *Service) addPortal(ctx context.Context, a account, forInvoices bool) error {
+	portal, err := a.api.AddPortal(ctx, forInvoices)
 	if err != nil {
 		return err
 	}
@@ -151,11 +196,14 @@ func (s *Service) setUpPortal(ctx context.Context, a account, sale Sale) error {
 	return s.editAccount(a.api, func(a *account) { a.PortalURL = portal })
 }
 
-// newSession describes a checkout of a sale, without its order.
-func (s *Service) newSession(sale Sale, name string) stripe.NewSession {
-	return stripe.NewSession{Product: name, Amount: sale.Price.Amount, Currency: sale.Price.Currency, Every: sale.Every,
-		Tax: sale.Tax, PromotionCodes: sale.PromotionCodes, SuccessURL: s.URL(sale), CancelURL: s.URL(sale),
-		OpenFor: checkoutTime}
+// newSession describes a checkout of a sale, without its order and its trial.
+func (s *Service) newSession(sale Sale, name string, options Options, language locale.Language) stripe.NewSession {
+	return stripe.NewSession{
+		Product: name, ProductID: sale.product(), Amount: sale.Price.Amount, Currency: sale.Price.Currency, Every: sale.Every,
+		Tax: sale.Tax, TaxOnTop: sale.TaxOnTop, PromotionCodes: sale.PromotionCodes,
+		Invoices: options.Invoices, Consent: options.Consent, ConsentText: s.consentText(options, language),
+		SuccessURL: s.URL(sale), CancelURL: s.URL(sale), OpenFor: checkoutTime,
+	}
 }
 
 // EndSale stops new checkouts. Open ones can still be paid, and memberships go on at their price.
@@ -181,11 +229,29 @@ func (s *Service) end(sale Sale) error {
 
 // storeSale needs s.mu.
 func (s *Service) storeSale(sale Sale) error {
-	if err := s.put(saleRows+sale.ID, sale); err != nil {
+	rows := saleRows
+	if sale.hasNewTerms() {
+		rows = newSaleRows
+	}
+
+	if err := s.put(rows+sale.ID, sale); err != nil {
 		return err
 	}
-	s.sales[sale.ID] = sale
+	s.keepSale(sale)
 	return nil
+}
+
+// keepSale needs s.mu.
+func (s *Service) keepSale(sale Sale) {
+	s.sales[sale.ID] = sale
+	s.hasMemberships = s.hasMemberships || sale.Every != ""
+}
+
+// openSales returns those of all collections.
+func (s *Service) openSales() []Sale {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return slices.DeleteFunc(slices.Collect(maps.Values(s.sales)), func(sale Sale) bool { return !sale.IsOpen() })
 }
 
 // salesOf returns the sales of a collection, the newest first.

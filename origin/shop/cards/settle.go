@@ -9,7 +9,9 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/shop/cards/consent"
 	"github.com/streamgate/streamgate/origin/shop/cards/entitlement"
+	"github.com/streamgate/streamgate/origin/shop/cards/money"
 	"github.com/streamgate/streamgate/origin/shop/cards/stripe"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 	"github.com/streamgate/streamgate/origin/shop/passes/adoption"
@@ -121,9 +123,11 @@ func (s *Service) leaveBehind(o order) error {
 func (st *settlement) run(ctx context.Context, payment string) error {
 	o := &st.order
 	o.PaidAt = st.session.Created.UTC()
-	o.FirstAmount = moneyOf(st.session.Total, st.session.Currency)
+	o.FirstAmount = money.Of(st.session.Total, st.session.Currency)
 	o.Account = model.Wallet{}
 	o.Replaces = cmp.Or(o.Replaces, st.signed.Replaces) // release 0.5 drops it from the order
+	o.Trial = cmp.Or(o.Trial, st.signed.Trial)
+	o.Consent = consent.Given(st.session)
 	o.ComparesAddress = o.ComparesAddress || st.signed.Collection != (adoption.Identity{})
 	o.HasFacts = true
 	o.Unapplied = true
@@ -222,12 +226,11 @@ func (st *settlement) askForMinting(isRetry bool) (passes.Order, error) {
 // for the link.
 func (st *settlement) sendLink(pass passes.Order) error {
 	isNew := st.was.State == Unpaid || (st.was.State == Unfulfilled && !st.order.Subscription.IsRenewal)
-	if st.cfg.SendLink == nil || !isNew || pass.Email == "" || pass.Withheld || pass.IsCancelled() {
+	if !st.sendsMail() || !isNew || pass.Email == "" || pass.Withheld || pass.IsCancelled() {
 		return nil
 	}
 
-	a, _ := st.connected() // without an account there is no portal
-	err := st.cfg.SendLink(pass, st.order.firstPayment(), a.PortalURL)
+	err := st.cfg.Mail.ConfirmPayment(pass, st.confirmation(st.order))
 	if fault.KindOf(err) == fault.TooMany {
 		st.cfg.Log.Warn("link of an order not sent", zap.String("order", st.order.ID), zap.Error(err))
 		return nil

@@ -8,6 +8,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/origin/shop/cards/entitlement"
+	"github.com/streamgate/streamgate/origin/shop/cards/money"
 	"github.com/streamgate/streamgate/origin/shop/cards/stripe"
 )
 
@@ -61,9 +62,9 @@ func (st *settlement) readMembership(ctx context.Context) error {
 
 	o := &st.order
 	o.Payment = found.charged.Payment("paid")
-	o.Amount = moneyOf(found.charged.Money(), found.paid.Currency)
+	o.Amount = money.Of(found.charged.Money(), found.paid.Currency)
 	o.Money.ChargedUntil = found.charged.Period().End.UTC()
-	st.invoiced = moneyOf(found.paid.Money(), found.paid.Currency)
+	st.invoiced = money.Of(found.paid.Money(), found.paid.Currency)
 
 	st.noteSubscription(st.session.Subscription.Value, found)
 	st.notePlan(st.session.Subscription.Value.Items.Data)
@@ -112,7 +113,8 @@ func (st *settlement) notePlan(items []stripe.Item) {
 	}
 
 	st.order.Every = every
-	st.order.Price = moneyOf(int64(math.Round(yearly/inAYear[every])), items[0].Price.Currency)
+	st.order.TaxOnTop = items[0].Price.Tax == "exclusive"
+	st.order.Price = money.Of(int64(math.Round(yearly/inAYear[every])), items[0].Price.Currency)
 }
 
 // readBill notes what the newest invoice waits for.

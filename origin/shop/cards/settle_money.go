@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/origin/shop/cards/entitlement"
+	"github.com/streamgate/streamgate/origin/shop/cards/money"
 	"github.com/streamgate/streamgate/origin/shop/cards/stripe"
 )
 
@@ -21,7 +22,7 @@ func (st *settlement) readMoney(ctx context.Context, named string) error {
 	o.FailedRefunds, o.FailedPart = 0, ""
 	if o.Every == "" {
 		o.Payment = st.session.Payment.ID
-		o.Amount = moneyOf(st.session.Total, st.session.Currency)
+		o.Amount = money.Of(st.session.Total, st.session.Currency)
 	} else if err := st.readMembership(ctx); err != nil {
 		return err
 	}
@@ -119,7 +120,7 @@ func (st *settlement) noteRefunds(payment string, charge stripe.Charge, r refund
 	o.FailedRefunds += r.failures
 	isAllThatIsLeft := payment == o.Payment && r.failed+r.amount >= o.Amount.Amount
 	if r.failed > 0 && !isAllThatIsLeft {
-		o.FailedPart = fmt.Sprintf("%s from payment %s", Money{r.failed, o.Amount.Currency}, payment)
+		o.FailedPart = fmt.Sprintf("%s from payment %s", money.Of(r.failed, o.Amount.Currency), payment)
 	}
 
 	o.Money.Unknown = cmp.Or(o.Money.Unknown, r.unknown)

@@ -30,6 +30,8 @@ const problemsShown = 3
 // Status is how selling by card is doing.
 type Status struct {
 	Account     *Account  `json:"account,omitempty"` // nil unless connected
+	Options     *Options  `json:"options,omitempty"` // likewise
+	SendsMail   bool      `json:"sends_mail,omitempty"`
 	PolledAt    time.Time `json:"polled_at,omitzero"`
 	Problem     string    `json:"problem,omitempty"` // of the work that has failed, and not succeeded since
 	Unfulfilled int       `json:"unfulfilled"`       // paid orders without a pass
@@ -41,6 +43,8 @@ type Status struct {
 
 // Status asks neither Stripe nor a provider.
 func (s *Service) Status() Status {
+	options, sendsMail := s.currentOptions(), s.sendsMail()
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	out := Status{PolledAt: s.polledAt, Attention: len(s.flagged)}
@@ -54,7 +58,7 @@ func (s *Service) Status() Status {
 	}
 
 	shown := s.account.Account
-	out.Account = &shown
+	out.Account, out.Options, out.SendsMail = &shown, &options, sendsMail
 	problems := s.listProblems()
 	out.Problems = len(problems)
 	out.Problem = strings.Join(problems[:min(len(problems), problemsShown)], "; ")

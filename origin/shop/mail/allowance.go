@@ -33,6 +33,16 @@ var rankOf = map[kind]rank{
 	movedKind:     movedRank,
 	reminderKind:  reminderRank,
 
+	// No limit may leave a cancellation unnoticed.
+	kind(Cancelled):           recoveredRank,
+	kind(Withdrawn):           recoveredRank,
+	kind(Undone):              recoveredRank,
+	kind(ConfirmCancellation): againRank,
+	kind(ConfirmWithdrawal):   againRank,
+	kind(NothingToEnd):        againRank,
+	kind(TrialEnds):           buyerRank,
+	kind(YearlyNotice):        listRank,
+
 	customerCodeKind: customerCodeRank,
 	strangerCodeKind: strangerCodeRank,
 }

@@ -137,6 +137,7 @@ func (e entry) settled(state State, detail string, now time.Time) entry {
 	e.Notice = noticeContent{}
 	e.Language = ""
 	e.Payment = Payment{At: e.Payment.At}
+	e.News = News{Kind: e.News.Kind, At: e.News.At, Order: e.News.Order}
 	return e
 }
 

@@ -93,6 +93,23 @@ func (o *Outbox) Notify(notices ...Notice) error {
 	return o.store(added...)
 }
 
+// TellTeam is Notify for the addresses that get the site's alerts, or else for its contact address.
+func (o *Outbox) TellTeam(id, subject, text string) error {
+	var team []string
+	if o.cfg.Team != nil {
+		team = o.cfg.Team()
+	}
+	if contact := o.cfg.Brand().ContactEmail(); len(team) == 0 && contact != "" {
+		team = []string{contact}
+	}
+
+	var all []Notice
+	for _, to := range team {
+		all = append(all, Notice{ID: id + " " + to, To: to, Subject: subject, Text: text})
+	}
+	return o.Notify(all...)
+}
+
 // NoticeStatus returns what became of a notice; nil if its ID is unknown.
 func (o *Outbox) NoticeStatus(id string) *Status {
 	o.mu.Lock()

@@ -54,6 +54,7 @@ const (
 	reminderKind  kind = "reminder" // its pass ends soon
 	movedKind     kind = "moved"    // the site has moved, and the order is one of its buyer's stranded ones
 	teamKind      kind = "team"     // a Notice, which has no order
+	// Each NewsKind is one too.
 
 	// Codes have no order either, and no row.
 	customerCodeKind kind = "customer code"
@@ -87,6 +88,7 @@ type entry struct {
 	// Language is that of whoever has asked for an address's links. It is only for this message.
 	Language locale.Language `json:"language,omitempty"`
 	Payment  Payment         `json:"payment,omitzero"` // that a link confirms
+	News     News            `json:"news,omitzero"`
 	code     Code
 }
 
@@ -123,7 +125,7 @@ func newEntry(k kind, order passes.OrderRef, now time.Time) entry {
 	return entry{Kind: k, Order: order, Status: Status{State: Waiting, At: now}, MessageID: strings.ToLower(rand.Text())}
 }
 
-// Config configures an Outbox. All fields but Now, Language and Relay are required.
+// Config configures an Outbox. All fields but Now, Language, Relay, TokenOf, Team and TermsText are required.
 type Config struct {
 	DB *kv.DB
 	// Relay and DailyLimit hold until UseRelay changes them. Outbox.mu guards them.
@@ -136,11 +138,15 @@ type Config struct {
 	Backs func(account.Maker) bool
 	// Membership returns the one that pays for an order's pass, or nil.
 	Membership func(passes.Order) *model.Membership
-	Brand      func() brand.Brand
-	Language   locale.Language  // for customers whose own is not known; empty for English
-	PublicURL  string           // of the origin, without a slash at the end
-	Now        func() time.Time // nil for time.Now
-	Log        *zap.Logger
+	// TokenOf returns the token for the page of an order by card; empty if it has none. SendNews needs it.
+	TokenOf   func(order string) string
+	Team      func() []string // the addresses that get the site's alerts
+	TermsText func() string   // empty unless the origin shows the terms itself
+	Brand     func() brand.Brand
+	Language  locale.Language  // for customers whose own is not known; empty for English
+	PublicURL string           // of the origin, without a slash at the end
+	Now       func() time.Time // nil for time.Now
+	Log       *zap.Logger
 }
 
 // Outbox sends messages. Safe for concurrent use.

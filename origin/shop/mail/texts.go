@@ -55,6 +55,9 @@ func (o *Outbox) compose(e entry) (_ relay.Message, obsolete string) {
 			l.writePayment(order.PassName, e.Payment)
 		}
 		l.writeLink(order)
+		if e.Payment.Amount != "" {
+			l.writeSmallPrint(e.Payment, o.termsText())
+		}
 
 	case againKind:
 		all := o.LinksFor(order.Email)
@@ -86,6 +89,11 @@ func (o *Outbox) compose(e entry) (_ relay.Message, obsolete string) {
 			return relay.Message{}, "the pass has been renewed, or has ended"
 		}
 		l.writeReminder(order, e.EndsAt, o.cfg.Membership(order.Order))
+
+	default:
+		if obsolete := o.writeNews(l, order, e.News); obsolete != "" {
+			return relay.Message{}, obsolete
+		}
 	}
 
 	return l.message(e, order.Email, o.now()), ""

@@ -3,14 +3,12 @@ package payments
 import (
 	"context"
 	"fmt"
-	"net"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/streamgate/streamgate/contracts/bindings"
-	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/node/demo/mailbox"
 	"github.com/streamgate/streamgate/test/harness/wait"
@@ -189,13 +187,8 @@ func TestCardsAShopRenewsUntilADateAsOftenAsItLikes(t *testing.T) {
 }
 
 func TestCardsOnlyMembersWhosePassDoesNotRenewAreReminded(t *testing.T) {
-	w, box := newCardWorld(t, time.Second), mailbox.New(mailbox.Config{})
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	w.must(err)
-	go func() { _ = box.Serve(l) }()
-	t.Cleanup(box.Close)
-	w.origin.Config.Origin.Mail = conf.Mail{Server: "smtp://" + l.Addr().String(), From: "passes@yard.example"}
-	w.restart()
+	w := newCardWorld(t, time.Second)
+	box := w.addMail()
 	sale := w.sell("--price", "9 EUR", "--every", "month")
 	w.bought(sale)
 	leaves := w.bought(sale)

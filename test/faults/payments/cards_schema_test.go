@@ -30,7 +30,7 @@ var (
 )
 
 // callsOfStripe is how many different calls origin/shop/cards/stripe makes. The stand-in answers no others.
-const callsOfStripe = 25
+const callsOfStripe = 27
 
 // useEveryCall has the origin make each kind of request.
 func (w *cardWorld) useEveryCall() {
@@ -41,6 +41,8 @@ func (w *cardWorld) useEveryCall() {
 	stopped := w.bought(monthly)
 	w.must(w.stripe.AttachSchedule(stopped.URL))
 	w.run("cards", "stop-renewing", stopped.id())
+
+	w.useEveryOption(monthly)
 
 	overdue := w.bought(monthly)
 	w.must(w.stripe.SetDeclines(overdue.URL, true))
@@ -59,6 +61,29 @@ func (w *cardWorld) useEveryCall() {
 	w.awaitCardOrder(member, "disputed")
 	w.awaitMembership(member, model.MembershipEnded)
 	w.run("cards", "disconnect")
+}
+
+// useEveryOption leaves consent and invoices on.
+func (w *cardWorld) useEveryOption(monthly string) {
+	box := w.addMail()
+	w.run("passes", "email-login", w.pass, "on")
+	w.run("site", "set", "--terms-url", "https://yard.example/terms")
+	w.run("cards", "set", "--consent", "--invoices", "--withdrawal-page")
+	w.run("cards", "end-sale", w.pass, w.sell("--price", "8 EUR", "--every", "month", "--trial-days", "7", "--tax-on-top", "--pass-codes"))
+
+	once := w.sell("--price", "7 EUR", "--tax-on-top", "--pass-codes")
+	paid := w.stripe.PaymentsOf(w.bought(once).URL)[0]
+	w.run("cards", "end-sale", w.pass, once)
+	_, err := stripe.New(w.origin.Config.Origin.Cards.APIURL, stripeKey, nil).Invoice(w.t.Context(), "in"+paid[2:]) // as an account does
+	w.must(err)
+
+	member := w.bought(monthly)
+	token := w.cancelFromForm(box, member)
+	w.must(w.insist("/v1/cancellations:undo", map[string]string{"token": token}, nil))
+	w.must(w.stripe.SetEnding(member.URL, true)) // the portal's cancellation is undone with another field
+	w.run("cards", "settle", member.id())
+	w.must(w.insist("/v1/cancellations:undo", map[string]string{"token": token}, nil))
+	w.run("cards", "refund", member.id())
 }
 
 func (w *cardWorld) startStripeMock() (base string) {

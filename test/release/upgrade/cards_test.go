@@ -45,6 +45,20 @@ func TestPaymentsByCardDuringARollbackAreSettledByTheNextUpgrade(t *testing.T) {
 	check(s.Creator(t).Call(t.Context(), http.MethodPut, "/v1/cards", map[string]string{"key": fakestripe.Key}, nil))
 	var sale struct{ ID string }
 	post("/v1/passes/"+pass+"/card_sales", map[string]string{"price": "9 EUR"}, &sale)
+	call := func(method, path string, in, out any) { check(s.Creator(t).Call(t.Context(), method, path, in, out)) }
+	call(http.MethodPatch, "/v1/site", map[string]string{"terms_text": "Boats may leak."}, nil)
+	call(http.MethodPatch, "/v1/cards", map[string]bool{"consent": true}, nil)
+	post("/v1/passes/"+pass+"/card_sales", map[string]any{"price": "8 EUR", "tax_on_top": true}, nil)
+	wantSales := func(want int) {
+		t.Helper()
+		var list struct {
+			Sales []any `json:"card_sales"`
+		}
+		if call(http.MethodGet, "/v1/passes/"+pass+"/card_sales", nil, &list); len(list.Sales) != want {
+			t.Errorf("want %d sales: %v", want, list.Sales)
+		}
+	}
+
 	var checkouts [2]struct{ URL, Secret string }
 	for i := range checkouts {
 		wait.Eventually(t, "a checkout", func(ctx context.Context) error {
@@ -73,7 +87,21 @@ func TestPaymentsByCardDuringARollbackAreSettledByTheNextUpgrade(t *testing.T) {
 	}
 	if olderHasCards {
 		awaitSettlement()
+		wantSales(1) // it would not add the tax
+		call(http.MethodPatch, "/v1/site", map[string]string{"name": "Yard"}, nil)
 	}
 	upgrade()
 	awaitSettlement()
+
+	wantSales(2)
+	var order struct{ Consent string }
+	if post("/v1/card_orders/"+second+":settle", nil, &order); !strings.Contains(order.Consent, "/terms") {
+		t.Errorf("the consent is %q", order.Consent)
+	}
+	var site struct {
+		Terms string `json:"terms_text"`
+	}
+	if call(http.MethodGet, "/v1/site", nil, &site); site.Terms == "" {
+		t.Error("the terms are lost")
+	}
 }

@@ -20,7 +20,7 @@ export const growing = {
       'viewing.started pass.failed order.paid order.renewed order.refunded order.disputed order.unfulfilled',
       unpinned,
     ],
-    ['0.6', 'check.failing check.recovered'],
+    ['0.6', 'order.cancelled order.withdrawn order.resumed check.failing check.recovered'],
   ],
   'Grant.kind': [
     ['0.4', 'claim_link stream_key', unpinned],

@@ -170,7 +170,11 @@ export interface paths {
         delete: operations["disconnectCards"];
         options?: never;
         head?: never;
-        patch?: never;
+        /**
+         * Change the options that hold for all sales by card
+         * @description Those that are turned on are tested against the account first. If one fails, none changes.
+         */
+        patch: operations["updateCards"];
         trace?: never;
     };
     "/v1/passes/{contract}/card_sales": {
@@ -4022,6 +4026,197 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/cancel": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The page on which members cancel
+         * @description 404 if the origin does not sell by card.
+         */
+        get: operations["cancelPage"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/withdraw": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The page on which customers withdraw from a purchase
+         * @description 404 if the origin does not sell by card.
+         */
+        get: operations["withdrawalPage"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/cancellations": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Cancel the memberships of an email address, or withdraw from its recent purchases
+         * @description The answer is the same for an unknown address. A customer gets an email with a link that undoes it. 404 if the form is off.
+         */
+        post: operations["askToCancel"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/cancellations:read": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Look at the order of a token */
+        post: operations["readCancellation"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/cancellations:confirm": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Cancel the membership of a token, or withdraw from its order */
+        post: operations["confirmCancellation"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/cancellations:undo": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Take back a cancellation or a withdrawal
+         * @description 409 if the membership has ended meanwhile.
+         */
+        post: operations["undoCancellation"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/cancellations:rejoin": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Join again at the same price, after the form has ended a membership */
+        post: operations["rejoin"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/terms": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The site's terms
+         * @description 302 if that is a link, and 404 if the site has none.
+         */
+        get: operations["termsPage"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/privacy": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The site's privacy policy
+         * @description 302 if that is a link, and 404 if the site has none.
+         */
+        get: operations["privacyPage"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/legal-notice": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The site's legal notice
+         * @description 302 if that is a link, and 404 if the site has none.
+         */
+        get: operations["legalNoticePage"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
 }
 export type webhooks = Record<string, never>;
 export interface components {
@@ -4048,6 +4243,12 @@ export interface components {
             no_resale?: boolean;
             /** @description Buyers can enter the promotion codes of the Stripe account. */
             promotion_codes?: boolean;
+            /** @description Stripe Tax adds the tax to the price. Implies tax. */
+            tax_on_top?: boolean;
+            /** @description A membership begins with up to 365 free days, once for each customer. The pass must have email sign-in. */
+            trial_days?: number;
+            /** @description The pass is one product at Stripe, to which a coupon can be limited. Implies promotion_codes. The key must write Products. */
+            pass_codes?: boolean;
         };
         SetAlertsRequest: {
             /** @description Empty turns alerts off. */
@@ -4749,6 +4950,36 @@ export interface components {
             stand_in?: boolean;
             /** @description How many orders need attention, including the unfulfilled ones. */
             attention?: number;
+            /** @description Missing unless an account is connected. */
+            options?: components["schemas"]["CardOptions"];
+            /** @description The site sends email, which some options need. */
+            sends_mail?: boolean;
+        };
+        /** @description What holds for all sales by card. The first three work only while the site sends email. */
+        CardOptions: {
+            /** @description Every footer links a form on which members cancel without signing in. */
+            cancel_page: boolean;
+            /** @description Every footer links a form on which customers withdraw from a purchase. */
+            withdrawal_page: boolean;
+            /** @description Members are reminded once a year of the price and the way to cancel. */
+            yearly_notice: boolean;
+            /** @description Buyers accept the site's terms on Stripe's page. */
+            consent: boolean;
+            /** @description What they accept. Missing for the built-in sentence, in their language. */
+            consent_text?: string;
+            /** @description Stripe asks for the buyer's address and VAT id, and issues invoices for single payments too. */
+            invoices: boolean;
+        };
+        /** @description What can change about the options. Null turns one off. */
+        CardOptionChanges: {
+            cancel_page?: boolean | null;
+            withdrawal_page?: boolean | null;
+            yearly_notice?: boolean | null;
+            /** @description The site must have terms, and Stripe's dashboard their URL. */
+            consent?: boolean | null;
+            /** @description Up to 600 characters. A link to the terms is added. */
+            consent_text?: string | null;
+            invoices?: boolean | null;
         };
         /** @description The account that gets the money. */
         StripeAccount: {
@@ -4791,6 +5022,11 @@ export interface components {
             sold: number;
             /** @description Set only by release 0.5, in which a price replaced the link to another shop. */
             replaced_url?: string;
+            tax_on_top?: boolean;
+            trial_days?: number;
+            pass_codes?: boolean;
+            /** @description With pass_codes, the product at Stripe to which a coupon can be limited. */
+            stripe_product?: string;
         };
         /** @description The memberships of a pass. */
         CardMembers: {
@@ -4833,8 +5069,22 @@ export interface components {
             replaces?: string;
             /** @description An order for the same wallet that pays for the same time. */
             duplicate_of?: string;
-            /** @description Why somebody must look at it; detail says what to do. More kinds may be added to these: unfulfilled, duplicate, refund_failed, dispute_won, paid_without_pass, invoice_delayed, ended_early, renewed_by_hand, unknown_state, paid_on_chain. */
+            /** @description Why somebody must look at it; detail says what to do. More kinds may be added to these: unfulfilled, duplicate, refund_failed, dispute_won, paid_without_pass, invoice_delayed, ended_early, renewed_by_hand, unknown_state, paid_on_chain, withdrawn, withdrawal_unconfirmed, charged_after_cancelling. */
             attention?: string;
+            /** @description The sentence that its buyer accepted at the checkout, in Markdown. */
+            consent?: string;
+            /** @description It began with a free trial. */
+            had_trial?: boolean;
+            /**
+             * Format: date-time
+             * @description When its renewals were cancelled on the site's own pages.
+             */
+            cancelled_at?: string;
+            /**
+             * Format: date-time
+             * @description When a withdrawal from it was received.
+             */
+            withdrawn_at?: string;
         };
         /** @description The payments that renew a pass. */
         Membership: {
@@ -4857,6 +5107,8 @@ export interface components {
             reason?: string;
             /** @description Where an open invoice is paid or confirmed. Only the member gets it. */
             invoice_url?: string;
+            /** @description Tax may be added to the price. */
+            tax_on_top?: boolean;
         };
         /** @description All sales, newest first. With a live key, the figures leave out test orders. */
         ListCardSalesResponse: {
@@ -5586,7 +5838,7 @@ export interface components {
             devices: number;
         };
         /** @enum {string} */
-        EventType: "access.granted" | "access.denied" | "access.revoked" | "access.restored" | Since<"0.5", "viewing.started"> | "viewing.ended" | Since<"0.3", "viewing.moved"> | Since<"0.4", "viewing.idle"> | Since<"0.4", "viewing.resumed"> | "video.created" | "upload.completed" | "video.ready" | "video.errored" | "video.published" | "video.unpublished" | "video.deleted" | "gate.updated" | Since<"0.4", "live.started"> | Since<"0.4", "live.interrupted"> | Since<"0.4", "live.ended"> | Since<"0.4", "pass.claimed"> | Since<"0.4", "pass.moved"> | Since<"0.4", "pass.taken_back"> | Since<"0.4", "pass.kept"> | Since<"0.5", "pass.failed"> | Since<"0.5", "order.paid"> | Since<"0.5", "order.renewed"> | Since<"0.5", "order.refunded"> | Since<"0.5", "order.disputed"> | Since<"0.5", "order.unfulfilled"> | PinnedSince<"0.6", "check.failing"> | PinnedSince<"0.6", "check.recovered">;
+        EventType: "access.granted" | "access.denied" | "access.revoked" | "access.restored" | Since<"0.5", "viewing.started"> | "viewing.ended" | Since<"0.3", "viewing.moved"> | Since<"0.4", "viewing.idle"> | Since<"0.4", "viewing.resumed"> | "video.created" | "upload.completed" | "video.ready" | "video.errored" | "video.published" | "video.unpublished" | "video.deleted" | "gate.updated" | Since<"0.4", "live.started"> | Since<"0.4", "live.interrupted"> | Since<"0.4", "live.ended"> | Since<"0.4", "pass.claimed"> | Since<"0.4", "pass.moved"> | Since<"0.4", "pass.taken_back"> | Since<"0.4", "pass.kept"> | Since<"0.5", "pass.failed"> | Since<"0.5", "order.paid"> | Since<"0.5", "order.renewed"> | Since<"0.5", "order.refunded"> | Since<"0.5", "order.disputed"> | Since<"0.5", "order.unfulfilled"> | PinnedSince<"0.6", "order.cancelled"> | PinnedSince<"0.6", "order.withdrawn"> | PinnedSince<"0.6", "order.resumed"> | PinnedSince<"0.6", "check.failing"> | PinnedSince<"0.6", "check.recovered">;
         /** @description Something that happened to a video or a viewer. */
         Event: {
             /** @description Ids sort by the time at which the origin got the event. */
@@ -6793,6 +7045,11 @@ export interface components {
             opens_series?: boolean;
             /** @description How many of its videos are besides this video and its series. */
             more_videos?: number;
+            /** @description The free days with which a membership begins, for a customer who has had no trial. */
+            trial_days?: number;
+            /** @description Stripe works out the tax. The price includes that, unless tax_on_top is set too. */
+            tax?: boolean;
+            tax_on_top?: boolean;
         };
         /** @description A contract that sells passes. */
         SaleRef: {
@@ -7130,6 +7387,12 @@ export interface components {
             updated_at?: string;
             /** @description Everybody sees a sharp frame of each gated video that has no poster of its own. */
             sharp_thumbnails?: boolean;
+            privacy_url?: string;
+            legal_notice_url?: string;
+            /** @description The origin shows each text at /terms, /privacy or /legal-notice, unless its link is set. */
+            terms_text?: string;
+            privacy_text?: string;
+            legal_notice_text?: string;
         };
         /** @description What can change about the brand. Null or an empty text removes a field. */
         SiteChanges: {
@@ -7144,6 +7407,14 @@ export interface components {
             terms_url?: string | null;
             /** @description Show everybody a sharp frame of each gated video that has no poster of its own, instead of a blurred one. */
             sharp_thumbnails?: boolean | null;
+            /** @description A page over https. */
+            privacy_url?: string | null;
+            /** @description A page over https. */
+            legal_notice_url?: string | null;
+            /** @description Plain text of up to 200 KiB, like the next two. A line that begins with # is a heading. */
+            terms_text?: string | null;
+            privacy_text?: string | null;
+            legal_notice_text?: string | null;
         };
         /** @description What can change about an offer. */
         OfferChanges: {
@@ -8404,6 +8675,35 @@ export interface components {
             email_login?: boolean;
             /** @description it is in one */
             in_account?: boolean;
+            /** @description only in an account: for readCancellation, if its membership was ordered with the account's address */
+            cancel_token?: string;
+        };
+        /** @description An order by card, as its customer sees it. */
+        OrderStanding: {
+            order: string;
+            sale: string;
+            pass_name: string;
+            contract: string;
+            /** @description of the last payment */
+            amount: string;
+            /**
+             * Format: date-time
+             * @description of the last payment
+             */
+            paid_at: string;
+            /** @description or disputed */
+            refunded?: boolean;
+            membership?: components["schemas"]["Membership"];
+            /** @description false from a cancellation on, even while membership does not show that yet */
+            renews: boolean;
+            /** Format: date-time */
+            cancelled_at?: string;
+            /** Format: date-time */
+            withdrawn_at?: string;
+            /** @description the request has come from the form, and so perhaps from a stranger */
+            unconfirmed?: boolean;
+            can_resume?: boolean;
+            can_rejoin?: boolean;
         };
     };
     responses: {
@@ -8858,6 +9158,36 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    updateCards: {
+        parameters: {
+            query?: {
+                update_mask?: components["schemas"]["UpdateMask"];
+            };
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CardOptionChanges"];
+            };
+        };
+        responses: {
+            /** @description How selling by card is doing. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Cards"];
+                };
             };
             default: components["responses"]["Problem"];
         };
@@ -15495,6 +15825,9 @@ export interface operations {
                             promotion_codes?: boolean;
                             /** @description it does not open the request's video by itself */
                             insufficient?: boolean;
+                            tax_on_top?: boolean;
+                            trial_days?: number;
+                            pass_codes?: boolean;
                         }[];
                         /**
                          * Format: date-time
@@ -15549,6 +15882,8 @@ export interface operations {
                         };
                         /** @description the home page, if the site has one */
                         site_url?: string;
+                        /** @description why the request's recipient would get no trial: needs_account or used */
+                        no_trial?: string;
                     };
                 };
             };
@@ -15650,6 +15985,13 @@ export interface operations {
                              * @description when the checkout began
                              */
                             paid_at: string;
+                            /** @description tax may be added to price */
+                            tax_on_top?: boolean;
+                            /**
+                             * Format: date-time
+                             * @description the end of a free trial
+                             */
+                            trial_until?: string;
                         };
                     };
                 };
@@ -16109,6 +16451,269 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    cancelPage: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The page. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/html": string;
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    withdrawalPage: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The page. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/html": string;
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    askToCancel: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /** @description the customer's address */
+                    mail: string;
+                    /** @description an order's id, to mean only that one, or what helps the seller to find the customer */
+                    details?: string;
+                    withdraw?: boolean;
+                };
+            };
+        };
+        responses: {
+            /** @description The request is stored. */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** Format: date-time */
+                        received_at: string;
+                    };
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    readCancellation: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /** @description from the fragment of an email's link, or an account's cancel_token */
+                    token: string;
+                };
+            };
+        };
+        responses: {
+            /** @description The order. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OrderStanding"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    confirmCancellation: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /** @description from the fragment of an email's link, or an account's cancel_token */
+                    token: string;
+                    withdraw?: boolean;
+                };
+            };
+        };
+        responses: {
+            /** @description The order. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OrderStanding"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    undoCancellation: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /** @description from the fragment of an email's link, or an account's cancel_token */
+                    token: string;
+                    /** @description take back the withdrawal */
+                    withdraw?: boolean;
+                    /** @description later requests from the form need a confirmation */
+                    not_mine?: boolean;
+                };
+            };
+        };
+        responses: {
+            /** @description The order. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OrderStanding"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    rejoin: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /** @description from the fragment of an email's link, or an account's cancel_token */
+                    token: string;
+                    /** @description later requests from the form need a confirmation */
+                    not_mine?: boolean;
+                };
+            };
+        };
+        responses: {
+            /** @description The checkout. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Stripe's page */
+                        url: string;
+                        /** @description for readCheckout */
+                        secret: string;
+                    };
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    termsPage: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The page. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/html": string;
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    privacyPage: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The page. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/html": string;
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    legalNoticePage: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The page. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/html": string;
+                };
             };
             default: components["responses"]["Problem"];
         };

@@ -20,6 +20,11 @@ const (
 	InvoiceDelayed  Attention = "invoice_delayed"
 	EndedEarly      Attention = "ended_early"     // long after a partial refund, which may have been a favour
 	RenewedByHand   Attention = "renewed_by_hand" // so the pass outlasts a refund
+
+	// Package cards adds these too.
+	Withdrawn              Attention = "withdrawn"
+	WithdrawalUnconfirmed  Attention = "withdrawal_unconfirmed"
+	ChargedAfterCancelling Attention = "charged_after_cancelling"
 )
 
 // sameMoment is how far apart two checkouts can begin if both are open at once.

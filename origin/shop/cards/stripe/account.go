@@ -94,20 +94,26 @@ func (c *Client) Account(ctx context.Context) (Account, error) {
 }
 
 // AddPortal sets up a portal in which members cancel and change their cards, and returns the URL of its login page.
-// Stripe signs them in by email.
-func (c *Client) AddPortal(ctx context.Context) (string, error) {
-	var made struct {
-		Login struct {
-			URL string `json:"url"`
-		} `json:"login_page"`
-	}
-	err := c.call(ctx, http.MethodPost, "/v1/billing_portal/configurations", url.Values{
+// Stripe signs them in by email. With forInvoices, they can also change what their invoices say about them.
+func (c *Client) AddPortal(ctx context.Context, forInvoices bool) (string, error) {
+	form := url.Values{
 		"name":                               {"StreamGate"},
 		"login_page[enabled]":                {"true"},
 		"features[invoice_history][enabled]": {"true"},
 		"features[payment_method_update][enabled]": {"true"},
 		"features[subscription_cancel][enabled]":   {"true"},
 		"features[subscription_cancel][mode]":      {"at_period_end"},
-	}, &made)
+	}
+	if forInvoices {
+		form.Set("features[customer_update][enabled]", "true")
+		form["features[customer_update][allowed_updates][]"] = []string{"name", "address", "tax_id"}
+	}
+
+	var made struct {
+		Login struct {
+			URL string `json:"url"`
+		} `json:"login_page"`
+	}
+	err := c.call(ctx, http.MethodPost, "/v1/billing_portal/configurations", form, &made)
 	return made.Login.URL, err
 }

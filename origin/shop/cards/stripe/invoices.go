@@ -114,6 +114,12 @@ func (c *Client) PaidInvoices(ctx context.Context, subscription string) ([]Invoi
 	return firstPage[Invoice](ctx, c, "/v1/invoices", query)
 }
 
+// Invoice reads one, without its payments.
+func (c *Client) Invoice(ctx context.Context, id string) (out Invoice, err error) {
+	err = c.call(ctx, http.MethodGet, "/v1/invoices/"+url.PathEscape(id), nil, &out)
+	return out, err
+}
+
 // VoidInvoice makes an open invoice unpayable, for good.
 func (c *Client) VoidInvoice(ctx context.Context, id string) error {
 	return c.call(ctx, http.MethodPost, "/v1/invoices/"+url.PathEscape(id)+"/void", nil, nil)

@@ -63,6 +63,21 @@ type Session struct {
 	} `json:"customer_details"`
 	Payment      Ref[Payment]      `json:"payment_intent"` // none for a subscription, or with a full discount
 	Subscription Ref[Subscription] `json:"subscription"`
+	InvoiceID    string            `json:"invoice"` // a single payment has one only on request
+
+	Consent struct {
+		Terms string `json:"terms_of_service"`
+	} `json:"consent"`
+	Texts struct {
+		Consent struct {
+			Message string `json:"message"`
+		} `json:"terms_of_service_acceptance"`
+	} `json:"custom_text"`
+}
+
+// Accepted reports whether the buyer has ticked the box for the terms, and returns our text beside it, if any.
+func (s Session) Accepted() (text string, isAccepted bool) {
+	return s.Texts.Consent.Message, s.Consent.Terms == "accepted"
 }
 
 // IsPaid is also true with a full discount.

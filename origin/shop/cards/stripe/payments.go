@@ -16,12 +16,18 @@ import (
 type NewSession struct {
 	Reference      string // our id of the order
 	Email          string // which the buyer then cannot change; may be empty
-	Product        string
-	Amount         int64 // in the currency's smallest unit
+	Product        string // its name
+	ProductID      string // of an existing one; if empty, the session makes its own
+	Amount         int64  // in the currency's smallest unit
 	Currency       string
 	Every          string // month or year; empty for a single payment
+	TrialDays      int
 	Tax            bool
+	TaxOnTop       bool // instead of included in Amount
 	PromotionCodes bool
+	Invoices       bool              // with the buyer's address and tax id, also for a single payment
+	Consent        bool              // the buyer must tick a box
+	ConsentText    string            // beside that box, in Markdown; empty for Stripe's own sentence
 	Metadata       map[string]string // of the session
 	Labels         map[string]string // the metadata of its payment or subscription
 	SuccessURL     string
@@ -29,19 +35,20 @@ type NewSession struct {
 	OpenFor        time.Duration
 }
 
+// price begins the fields of a session's only item.
+const price = "line_items[0][price_data]"
+
 func (n NewSession) form(now time.Time) url.Values {
-	const price = "line_items[0][price_data]"
 	form := url.Values{
-		"mode":                         {"payment"},
-		"payment_method_types[0]":      {"card"}, // bank debits would settle days later
-		"client_reference_id":          {n.Reference},
-		"success_url":                  {n.SuccessURL},
-		"cancel_url":                   {n.CancelURL},
-		"expires_at":                   {unix(now.Add(n.OpenFor))},
-		"line_items[0][quantity]":      {"1"},
-		price + "[currency]":           {strings.ToLower(n.Currency)},
-		price + "[unit_amount]":        {strconv.FormatInt(n.Amount, 10)},
-		price + "[product_data][name]": {n.Product},
+		"mode":                    {"payment"},
+		"payment_method_types[0]": {"card"}, // bank debits would settle days later
+		"client_reference_id":     {n.Reference},
+		"success_url":             {n.SuccessURL},
+		"cancel_url":              {n.CancelURL},
+		"expires_at":              {unix(now.Add(n.OpenFor))},
+		"line_items[0][quantity]": {"1"},
+		price + "[currency]":      {strings.ToLower(n.Currency)},
+		price + "[unit_amount]":   {strconv.FormatInt(n.Amount, 10)},
 
 		// An account can have either on by default. With Managed Payments, Stripe is the seller, and refuses this form.
 		"managed_payments[enabled]": {"false"},
@@ -57,12 +64,13 @@ func (n NewSession) form(now time.Time) url.Values {
 	if n.Email != "" {
 		form.Set("customer_email", n.Email)
 	}
-	if n.Tax {
-		form.Set(price+"[tax_behavior]", "inclusive") // so that buyers pay what our pages say
+	if n.ProductID != "" {
+		form.Set(price+"[product]", n.ProductID)
+	} else {
+		form.Set(price+"[product_data][name]", n.Product)
 	}
-	if n.PromotionCodes {
-		form.Set("allow_promotion_codes", "true")
-	}
+
+	n.addOptions(form)
 	for key, value := range n.Metadata {
 		form.Set("metadata["+key+"]", value)
 	}
@@ -70,6 +78,52 @@ func (n NewSession) form(now time.Time) url.Values {
 		form.Set(labelled+"[metadata]["+key+"]", value)
 	}
 	return form
+}
+
+// addOptions adds nothing for what is off, because each option asks more of the account.
+func (n NewSession) addOptions(form url.Values) {
+	// Without a behavior, the account's default would decide whether buyers pay what our pages say.
+	if n.TaxOnTop {
+		form.Set(price+"[tax_behavior]", "exclusive")
+	} else if n.Tax {
+		form.Set(price+"[tax_behavior]", "inclusive")
+	}
+	if n.PromotionCodes {
+		form.Set("allow_promotion_codes", "true")
+	}
+	if n.TrialDays > 0 {
+		form.Set("subscription_data[trial_period_days]", strconv.Itoa(n.TrialDays))
+	}
+
+	if n.Consent {
+		form.Set("consent_collection[terms_of_service]", "required")
+	}
+	if n.ConsentText != "" {
+		form.Set("custom_text[terms_of_service_acceptance][message]", n.ConsentText)
+	}
+
+	if n.Invoices {
+		form.Set("billing_address_collection", "required")
+		form.Set("tax_id_collection[enabled]", "true")
+	}
+	if n.Invoices && n.Every == "" { // a subscription always has both, and Stripe refuses the fields there
+		form.Set("invoice_creation[enabled]", "true")
+		form.Set("customer_creation", "always")
+	}
+}
+
+// AddProduct makes a product with an id of our choice. It changes nothing if that exists.
+func (c *Client) AddProduct(ctx context.Context, id, name string) error {
+	err := c.call(ctx, http.MethodPost, "/v1/products", url.Values{"id": {id}, "name": {name}}, nil)
+	r, refused := errors.AsType[*refusal](err)
+	switch {
+	case refused && r.Code == "resource_already_exists":
+		return nil
+	case refused && r.status == http.StatusForbidden:
+		return fault.At(op, fault.Conflict, "/pass_codes",
+			"the key lacks a permission: in Stripe's dashboard, allow it to write Products")
+	}
+	return err
 }
 
 func unix(t time.Time) string { return strconv.FormatInt(max(t.Unix(), 0), 10) }

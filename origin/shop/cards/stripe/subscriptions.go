@@ -29,6 +29,7 @@ type Item struct {
 	Price     struct {
 		Amount    *int64 `json:"unit_amount"` // nil if it has tiers
 		Currency  string `json:"currency"`
+		Tax       string `json:"tax_behavior"`
 		Recurring struct {
 			Interval string `json:"interval"`
 			Count    int64  `json:"interval_count"`
@@ -63,4 +64,13 @@ func (c *Client) CancelAtPeriodEnd(ctx context.Context, id, schedule string) err
 		}
 	}
 	return c.call(ctx, http.MethodPost, subscriptions+url.PathEscape(id), url.Values{"cancel_at_period_end": {"true"}}, nil)
+}
+
+// Resume undoes the cancellation of a subscription that has not ended yet.
+func (c *Client) Resume(ctx context.Context, s Subscription) error {
+	form := url.Values{"cancel_at_period_end": {"false"}}
+	if !s.CancelAtPeriodEnd { // Stripe takes only one of the two fields
+		form = url.Values{"cancel_at": {""}, "proration_behavior": {"none"}}
+	}
+	return c.call(ctx, http.MethodPost, subscriptions+url.PathEscape(s.ID), form, nil)
 }

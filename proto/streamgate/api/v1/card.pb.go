@@ -39,7 +39,11 @@ type Cards struct {
 	// Something else answers for Stripe, as in the demo.
 	StandIn *bool `protobuf:"varint,5,opt,name=stand_in,json=standIn,proto3,oneof" json:"stand_in,omitempty"`
 	// How many orders need attention, including the unfulfilled ones.
-	Attention     *int32 `protobuf:"varint,6,opt,name=attention,proto3,oneof" json:"attention,omitempty"`
+	Attention *int32 `protobuf:"varint,6,opt,name=attention,proto3,oneof" json:"attention,omitempty"`
+	// Missing unless an account is connected.
+	Options *CardOptions `protobuf:"bytes,7,opt,name=options,proto3,oneof" json:"options,omitempty"`
+	// The site sends email, which some options need.
+	SendsMail     *bool `protobuf:"varint,8,opt,name=sends_mail,json=sendsMail,proto3,oneof" json:"sends_mail,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -116,6 +120,198 @@ func (x *Cards) GetAttention() int32 {
 	return 0
 }
 
+func (x *Cards) GetOptions() *CardOptions {
+	if x != nil {
+		return x.Options
+	}
+	return nil
+}
+
+func (x *Cards) GetSendsMail() bool {
+	if x != nil && x.SendsMail != nil {
+		return *x.SendsMail
+	}
+	return false
+}
+
+// What holds for all sales by card. The first three work only while the site sends email.
+type CardOptions struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Every footer links a form on which members cancel without signing in.
+	CancelPage bool `protobuf:"varint,1,opt,name=cancel_page,json=cancelPage,proto3" json:"cancel_page,omitempty"`
+	// Every footer links a form on which customers withdraw from a purchase.
+	WithdrawalPage bool `protobuf:"varint,2,opt,name=withdrawal_page,json=withdrawalPage,proto3" json:"withdrawal_page,omitempty"`
+	// Members are reminded once a year of the price and the way to cancel.
+	YearlyNotice bool `protobuf:"varint,3,opt,name=yearly_notice,json=yearlyNotice,proto3" json:"yearly_notice,omitempty"`
+	// Buyers accept the site's terms on Stripe's page.
+	Consent bool `protobuf:"varint,4,opt,name=consent,proto3" json:"consent,omitempty"`
+	// What they accept. Missing for the built-in sentence, in their language.
+	ConsentText *string `protobuf:"bytes,5,opt,name=consent_text,json=consentText,proto3,oneof" json:"consent_text,omitempty"`
+	// Stripe asks for the buyer's address and VAT id, and issues invoices for single payments too.
+	Invoices      bool `protobuf:"varint,6,opt,name=invoices,proto3" json:"invoices,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CardOptions) Reset() {
+	*x = CardOptions{}
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CardOptions) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CardOptions) ProtoMessage() {}
+
+func (x *CardOptions) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CardOptions.ProtoReflect.Descriptor instead.
+func (*CardOptions) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *CardOptions) GetCancelPage() bool {
+	if x != nil {
+		return x.CancelPage
+	}
+	return false
+}
+
+func (x *CardOptions) GetWithdrawalPage() bool {
+	if x != nil {
+		return x.WithdrawalPage
+	}
+	return false
+}
+
+func (x *CardOptions) GetYearlyNotice() bool {
+	if x != nil {
+		return x.YearlyNotice
+	}
+	return false
+}
+
+func (x *CardOptions) GetConsent() bool {
+	if x != nil {
+		return x.Consent
+	}
+	return false
+}
+
+func (x *CardOptions) GetConsentText() string {
+	if x != nil && x.ConsentText != nil {
+		return *x.ConsentText
+	}
+	return ""
+}
+
+func (x *CardOptions) GetInvoices() bool {
+	if x != nil {
+		return x.Invoices
+	}
+	return false
+}
+
+// What can change about the options. Null turns one off.
+type CardOptionChanges struct {
+	state          protoimpl.MessageState `protogen:"open.v1"`
+	CancelPage     *bool                  `protobuf:"varint,1,opt,name=cancel_page,json=cancelPage,proto3,oneof" json:"cancel_page,omitempty"`
+	WithdrawalPage *bool                  `protobuf:"varint,2,opt,name=withdrawal_page,json=withdrawalPage,proto3,oneof" json:"withdrawal_page,omitempty"`
+	YearlyNotice   *bool                  `protobuf:"varint,3,opt,name=yearly_notice,json=yearlyNotice,proto3,oneof" json:"yearly_notice,omitempty"`
+	// The site must have terms, and Stripe's dashboard their URL.
+	Consent *bool `protobuf:"varint,4,opt,name=consent,proto3,oneof" json:"consent,omitempty"`
+	// Up to 600 characters. A link to the terms is added.
+	ConsentText   *string `protobuf:"bytes,5,opt,name=consent_text,json=consentText,proto3,oneof" json:"consent_text,omitempty"`
+	Invoices      *bool   `protobuf:"varint,6,opt,name=invoices,proto3,oneof" json:"invoices,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CardOptionChanges) Reset() {
+	*x = CardOptionChanges{}
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CardOptionChanges) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CardOptionChanges) ProtoMessage() {}
+
+func (x *CardOptionChanges) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CardOptionChanges.ProtoReflect.Descriptor instead.
+func (*CardOptionChanges) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *CardOptionChanges) GetCancelPage() bool {
+	if x != nil && x.CancelPage != nil {
+		return *x.CancelPage
+	}
+	return false
+}
+
+func (x *CardOptionChanges) GetWithdrawalPage() bool {
+	if x != nil && x.WithdrawalPage != nil {
+		return *x.WithdrawalPage
+	}
+	return false
+}
+
+func (x *CardOptionChanges) GetYearlyNotice() bool {
+	if x != nil && x.YearlyNotice != nil {
+		return *x.YearlyNotice
+	}
+	return false
+}
+
+func (x *CardOptionChanges) GetConsent() bool {
+	if x != nil && x.Consent != nil {
+		return *x.Consent
+	}
+	return false
+}
+
+func (x *CardOptionChanges) GetConsentText() string {
+	if x != nil && x.ConsentText != nil {
+		return *x.ConsentText
+	}
+	return ""
+}
+
+func (x *CardOptionChanges) GetInvoices() bool {
+	if x != nil && x.Invoices != nil {
+		return *x.Invoices
+	}
+	return false
+}
+
 // The account that gets the money.
 type StripeAccount struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -137,7 +333,7 @@ type StripeAccount struct {
 
 func (x *StripeAccount) Reset() {
 	*x = StripeAccount{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[1]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -149,7 +345,7 @@ func (x *StripeAccount) String() string {
 func (*StripeAccount) ProtoMessage() {}
 
 func (x *StripeAccount) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[1]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -162,7 +358,7 @@ func (x *StripeAccount) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StripeAccount.ProtoReflect.Descriptor instead.
 func (*StripeAccount) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{1}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *StripeAccount) GetName() string {
@@ -234,14 +430,19 @@ type CardSale struct {
 	// Paid orders, except refunded and disputed ones.
 	Sold int32 `protobuf:"varint,12,opt,name=sold,proto3" json:"sold,omitempty"`
 	// Set only by release 0.5, in which a price replaced the link to another shop.
-	ReplacedUrl   *string `protobuf:"bytes,13,opt,name=replaced_url,json=replacedUrl,proto3,oneof" json:"replaced_url,omitempty"`
+	ReplacedUrl *string `protobuf:"bytes,13,opt,name=replaced_url,json=replacedUrl,proto3,oneof" json:"replaced_url,omitempty"`
+	TaxOnTop    *bool   `protobuf:"varint,14,opt,name=tax_on_top,json=taxOnTop,proto3,oneof" json:"tax_on_top,omitempty"`
+	TrialDays   *int32  `protobuf:"varint,15,opt,name=trial_days,json=trialDays,proto3,oneof" json:"trial_days,omitempty"`
+	PassCodes   *bool   `protobuf:"varint,16,opt,name=pass_codes,json=passCodes,proto3,oneof" json:"pass_codes,omitempty"`
+	// With pass_codes, the product at Stripe to which a coupon can be limited.
+	StripeProduct *string `protobuf:"bytes,17,opt,name=stripe_product,json=stripeProduct,proto3,oneof" json:"stripe_product,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *CardSale) Reset() {
 	*x = CardSale{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[2]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -253,7 +454,7 @@ func (x *CardSale) String() string {
 func (*CardSale) ProtoMessage() {}
 
 func (x *CardSale) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[2]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -266,7 +467,7 @@ func (x *CardSale) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CardSale.ProtoReflect.Descriptor instead.
 func (*CardSale) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{2}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *CardSale) GetId() string {
@@ -360,6 +561,34 @@ func (x *CardSale) GetReplacedUrl() string {
 	return ""
 }
 
+func (x *CardSale) GetTaxOnTop() bool {
+	if x != nil && x.TaxOnTop != nil {
+		return *x.TaxOnTop
+	}
+	return false
+}
+
+func (x *CardSale) GetTrialDays() int32 {
+	if x != nil && x.TrialDays != nil {
+		return *x.TrialDays
+	}
+	return 0
+}
+
+func (x *CardSale) GetPassCodes() bool {
+	if x != nil && x.PassCodes != nil {
+		return *x.PassCodes
+	}
+	return false
+}
+
+func (x *CardSale) GetStripeProduct() string {
+	if x != nil && x.StripeProduct != nil {
+		return *x.StripeProduct
+	}
+	return ""
+}
+
 // The memberships of a pass.
 type CardMembers struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -383,7 +612,7 @@ type CardMembers struct {
 
 func (x *CardMembers) Reset() {
 	*x = CardMembers{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[3]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -395,7 +624,7 @@ func (x *CardMembers) String() string {
 func (*CardMembers) ProtoMessage() {}
 
 func (x *CardMembers) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[3]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -408,7 +637,7 @@ func (x *CardMembers) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CardMembers.ProtoReflect.Descriptor instead.
 func (*CardMembers) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{3}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *CardMembers) GetCount() int32 {
@@ -486,15 +715,23 @@ type CardOrder struct {
 	DuplicateOf *string `protobuf:"bytes,14,opt,name=duplicate_of,json=duplicateOf,proto3,oneof" json:"duplicate_of,omitempty"`
 	// Why somebody must look at it; detail says what to do. More kinds may be added to these: unfulfilled, duplicate,
 	// refund_failed, dispute_won, paid_without_pass, invoice_delayed, ended_early, renewed_by_hand, unknown_state,
-	// paid_on_chain.
-	Attention     *string `protobuf:"bytes,15,opt,name=attention,proto3,oneof" json:"attention,omitempty"`
+	// paid_on_chain, withdrawn, withdrawal_unconfirmed, charged_after_cancelling.
+	Attention *string `protobuf:"bytes,15,opt,name=attention,proto3,oneof" json:"attention,omitempty"`
+	// The sentence that its buyer accepted at the checkout, in Markdown.
+	Consent *string `protobuf:"bytes,16,opt,name=consent,proto3,oneof" json:"consent,omitempty"`
+	// It began with a free trial.
+	HadTrial *bool `protobuf:"varint,17,opt,name=had_trial,json=hadTrial,proto3,oneof" json:"had_trial,omitempty"`
+	// When its renewals were cancelled on the site's own pages.
+	CancelledAt *timestamppb.Timestamp `protobuf:"bytes,18,opt,name=cancelled_at,json=cancelledAt,proto3,oneof" json:"cancelled_at,omitempty"`
+	// When a withdrawal from it was received.
+	WithdrawnAt   *timestamppb.Timestamp `protobuf:"bytes,19,opt,name=withdrawn_at,json=withdrawnAt,proto3,oneof" json:"withdrawn_at,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *CardOrder) Reset() {
 	*x = CardOrder{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[4]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -506,7 +743,7 @@ func (x *CardOrder) String() string {
 func (*CardOrder) ProtoMessage() {}
 
 func (x *CardOrder) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[4]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -519,7 +756,7 @@ func (x *CardOrder) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CardOrder.ProtoReflect.Descriptor instead.
 func (*CardOrder) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{4}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *CardOrder) GetId() string {
@@ -627,6 +864,34 @@ func (x *CardOrder) GetAttention() string {
 	return ""
 }
 
+func (x *CardOrder) GetConsent() string {
+	if x != nil && x.Consent != nil {
+		return *x.Consent
+	}
+	return ""
+}
+
+func (x *CardOrder) GetHadTrial() bool {
+	if x != nil && x.HadTrial != nil {
+		return *x.HadTrial
+	}
+	return false
+}
+
+func (x *CardOrder) GetCancelledAt() *timestamppb.Timestamp {
+	if x != nil {
+		return x.CancelledAt
+	}
+	return nil
+}
+
+func (x *CardOrder) GetWithdrawnAt() *timestamppb.Timestamp {
+	if x != nil {
+		return x.WithdrawnAt
+	}
+	return nil
+}
+
 // The payments that renew a pass.
 type Membership struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -642,14 +907,16 @@ type Membership struct {
 	// invoice_open, payment_failed, confirmation_needed, unpaid, paused, replaced, unknown.
 	Reason *string `protobuf:"bytes,6,opt,name=reason,proto3,oneof" json:"reason,omitempty"`
 	// Where an open invoice is paid or confirmed. Only the member gets it.
-	InvoiceUrl    *string `protobuf:"bytes,7,opt,name=invoice_url,json=invoiceUrl,proto3,oneof" json:"invoice_url,omitempty"`
+	InvoiceUrl *string `protobuf:"bytes,7,opt,name=invoice_url,json=invoiceUrl,proto3,oneof" json:"invoice_url,omitempty"`
+	// Tax may be added to the price.
+	TaxOnTop      *bool `protobuf:"varint,8,opt,name=tax_on_top,json=taxOnTop,proto3,oneof" json:"tax_on_top,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Membership) Reset() {
 	*x = Membership{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -661,7 +928,7 @@ func (x *Membership) String() string {
 func (*Membership) ProtoMessage() {}
 
 func (x *Membership) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -674,7 +941,7 @@ func (x *Membership) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Membership.ProtoReflect.Descriptor instead.
 func (*Membership) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{5}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Membership) GetState() string {
@@ -726,6 +993,13 @@ func (x *Membership) GetInvoiceUrl() string {
 	return ""
 }
 
+func (x *Membership) GetTaxOnTop() bool {
+	if x != nil && x.TaxOnTop != nil {
+		return *x.TaxOnTop
+	}
+	return false
+}
+
 type GetCardsRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -734,7 +1008,7 @@ type GetCardsRequest struct {
 
 func (x *GetCardsRequest) Reset() {
 	*x = GetCardsRequest{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[6]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -746,7 +1020,7 @@ func (x *GetCardsRequest) String() string {
 func (*GetCardsRequest) ProtoMessage() {}
 
 func (x *GetCardsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[6]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -759,7 +1033,7 @@ func (x *GetCardsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetCardsRequest.ProtoReflect.Descriptor instead.
 func (*GetCardsRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{6}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{8}
 }
 
 type ConnectCardsRequest struct {
@@ -774,7 +1048,7 @@ type ConnectCardsRequest struct {
 
 func (x *ConnectCardsRequest) Reset() {
 	*x = ConnectCardsRequest{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -786,7 +1060,7 @@ func (x *ConnectCardsRequest) String() string {
 func (*ConnectCardsRequest) ProtoMessage() {}
 
 func (x *ConnectCardsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -799,7 +1073,7 @@ func (x *ConnectCardsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectCardsRequest.ProtoReflect.Descriptor instead.
 func (*ConnectCardsRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{7}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *ConnectCardsRequest) GetKey() string {
@@ -816,6 +1090,58 @@ func (x *ConnectCardsRequest) GetForce() bool {
 	return false
 }
 
+type UpdateCardsRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Changes       *CardOptionChanges     `protobuf:"bytes,1,opt,name=changes,proto3" json:"changes,omitempty"`
+	UpdateMask    *fieldmaskpb.FieldMask `protobuf:"bytes,2,opt,name=update_mask,json=updateMask,proto3" json:"update_mask,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *UpdateCardsRequest) Reset() {
+	*x = UpdateCardsRequest{}
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[10]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *UpdateCardsRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*UpdateCardsRequest) ProtoMessage() {}
+
+func (x *UpdateCardsRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[10]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use UpdateCardsRequest.ProtoReflect.Descriptor instead.
+func (*UpdateCardsRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{10}
+}
+
+func (x *UpdateCardsRequest) GetChanges() *CardOptionChanges {
+	if x != nil {
+		return x.Changes
+	}
+	return nil
+}
+
+func (x *UpdateCardsRequest) GetUpdateMask() *fieldmaskpb.FieldMask {
+	if x != nil {
+		return x.UpdateMask
+	}
+	return nil
+}
+
 type DisconnectCardsRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Disconnect even though members are paying.
@@ -826,7 +1152,7 @@ type DisconnectCardsRequest struct {
 
 func (x *DisconnectCardsRequest) Reset() {
 	*x = DisconnectCardsRequest{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -838,7 +1164,7 @@ func (x *DisconnectCardsRequest) String() string {
 func (*DisconnectCardsRequest) ProtoMessage() {}
 
 func (x *DisconnectCardsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -851,7 +1177,7 @@ func (x *DisconnectCardsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DisconnectCardsRequest.ProtoReflect.Descriptor instead.
 func (*DisconnectCardsRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{8}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *DisconnectCardsRequest) GetForce() bool {
@@ -870,7 +1196,7 @@ type ListCardSalesRequest struct {
 
 func (x *ListCardSalesRequest) Reset() {
 	*x = ListCardSalesRequest{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -882,7 +1208,7 @@ func (x *ListCardSalesRequest) String() string {
 func (*ListCardSalesRequest) ProtoMessage() {}
 
 func (x *ListCardSalesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -895,7 +1221,7 @@ func (x *ListCardSalesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCardSalesRequest.ProtoReflect.Descriptor instead.
 func (*ListCardSalesRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{9}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *ListCardSalesRequest) GetContract() string {
@@ -925,7 +1251,7 @@ type ListCardSalesResponse struct {
 
 func (x *ListCardSalesResponse) Reset() {
 	*x = ListCardSalesResponse{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[10]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -937,7 +1263,7 @@ func (x *ListCardSalesResponse) String() string {
 func (*ListCardSalesResponse) ProtoMessage() {}
 
 func (x *ListCardSalesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[10]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -950,7 +1276,7 @@ func (x *ListCardSalesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCardSalesResponse.ProtoReflect.Descriptor instead.
 func (*ListCardSalesResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{10}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *ListCardSalesResponse) GetCardSales() []*CardSale {
@@ -1010,13 +1336,19 @@ type SellByCardRequest struct {
 	NoResale bool `protobuf:"varint,6,opt,name=no_resale,json=noResale,proto3" json:"no_resale,omitempty"`
 	// Buyers can enter the promotion codes of the Stripe account.
 	PromotionCodes bool `protobuf:"varint,7,opt,name=promotion_codes,json=promotionCodes,proto3" json:"promotion_codes,omitempty"`
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// Stripe Tax adds the tax to the price. Implies tax.
+	TaxOnTop bool `protobuf:"varint,8,opt,name=tax_on_top,json=taxOnTop,proto3" json:"tax_on_top,omitempty"`
+	// A membership begins with up to 365 free days, once for each customer. The pass must have email sign-in.
+	TrialDays int32 `protobuf:"varint,9,opt,name=trial_days,json=trialDays,proto3" json:"trial_days,omitempty"`
+	// The pass is one product at Stripe, to which a coupon can be limited. Implies promotion_codes. The key must write Products.
+	PassCodes     bool `protobuf:"varint,10,opt,name=pass_codes,json=passCodes,proto3" json:"pass_codes,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *SellByCardRequest) Reset() {
 	*x = SellByCardRequest{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[11]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1028,7 +1360,7 @@ func (x *SellByCardRequest) String() string {
 func (*SellByCardRequest) ProtoMessage() {}
 
 func (x *SellByCardRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[11]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1041,7 +1373,7 @@ func (x *SellByCardRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SellByCardRequest.ProtoReflect.Descriptor instead.
 func (*SellByCardRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{11}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *SellByCardRequest) GetContract() string {
@@ -1093,6 +1425,27 @@ func (x *SellByCardRequest) GetPromotionCodes() bool {
 	return false
 }
 
+func (x *SellByCardRequest) GetTaxOnTop() bool {
+	if x != nil {
+		return x.TaxOnTop
+	}
+	return false
+}
+
+func (x *SellByCardRequest) GetTrialDays() int32 {
+	if x != nil {
+		return x.TrialDays
+	}
+	return 0
+}
+
+func (x *SellByCardRequest) GetPassCodes() bool {
+	if x != nil {
+		return x.PassCodes
+	}
+	return false
+}
+
 type EndCardSaleRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Contract      string                 `protobuf:"bytes,1,opt,name=contract,proto3" json:"contract,omitempty"`
@@ -1103,7 +1456,7 @@ type EndCardSaleRequest struct {
 
 func (x *EndCardSaleRequest) Reset() {
 	*x = EndCardSaleRequest{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[12]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1115,7 +1468,7 @@ func (x *EndCardSaleRequest) String() string {
 func (*EndCardSaleRequest) ProtoMessage() {}
 
 func (x *EndCardSaleRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[12]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1128,7 +1481,7 @@ func (x *EndCardSaleRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndCardSaleRequest.ProtoReflect.Descriptor instead.
 func (*EndCardSaleRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{12}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *EndCardSaleRequest) GetContract() string {
@@ -1162,7 +1515,7 @@ type ListCardOrdersRequest struct {
 
 func (x *ListCardOrdersRequest) Reset() {
 	*x = ListCardOrdersRequest{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[13]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1174,7 +1527,7 @@ func (x *ListCardOrdersRequest) String() string {
 func (*ListCardOrdersRequest) ProtoMessage() {}
 
 func (x *ListCardOrdersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[13]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1187,7 +1540,7 @@ func (x *ListCardOrdersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCardOrdersRequest.ProtoReflect.Descriptor instead.
 func (*ListCardOrdersRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{13}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *ListCardOrdersRequest) GetPass() string {
@@ -1251,7 +1604,7 @@ type ListCardOrdersResponse struct {
 
 func (x *ListCardOrdersResponse) Reset() {
 	*x = ListCardOrdersResponse{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[14]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1263,7 +1616,7 @@ func (x *ListCardOrdersResponse) String() string {
 func (*ListCardOrdersResponse) ProtoMessage() {}
 
 func (x *ListCardOrdersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[14]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1276,7 +1629,7 @@ func (x *ListCardOrdersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCardOrdersResponse.ProtoReflect.Descriptor instead.
 func (*ListCardOrdersResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{14}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *ListCardOrdersResponse) GetCardOrders() []*CardOrder {
@@ -1309,7 +1662,7 @@ type RefundCardOrderRequest struct {
 
 func (x *RefundCardOrderRequest) Reset() {
 	*x = RefundCardOrderRequest{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[15]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1321,7 +1674,7 @@ func (x *RefundCardOrderRequest) String() string {
 func (*RefundCardOrderRequest) ProtoMessage() {}
 
 func (x *RefundCardOrderRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[15]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1334,7 +1687,7 @@ func (x *RefundCardOrderRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefundCardOrderRequest.ProtoReflect.Descriptor instead.
 func (*RefundCardOrderRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{15}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *RefundCardOrderRequest) GetOrder() string {
@@ -1353,7 +1706,7 @@ type SettleCardOrderRequest struct {
 
 func (x *SettleCardOrderRequest) Reset() {
 	*x = SettleCardOrderRequest{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[16]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1365,7 +1718,7 @@ func (x *SettleCardOrderRequest) String() string {
 func (*SettleCardOrderRequest) ProtoMessage() {}
 
 func (x *SettleCardOrderRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[16]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1378,7 +1731,7 @@ func (x *SettleCardOrderRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SettleCardOrderRequest.ProtoReflect.Descriptor instead.
 func (*SettleCardOrderRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{16}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *SettleCardOrderRequest) GetOrder() string {
@@ -1397,7 +1750,7 @@ type StopRenewingCardOrderRequest struct {
 
 func (x *StopRenewingCardOrderRequest) Reset() {
 	*x = StopRenewingCardOrderRequest{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[17]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1409,7 +1762,7 @@ func (x *StopRenewingCardOrderRequest) String() string {
 func (*StopRenewingCardOrderRequest) ProtoMessage() {}
 
 func (x *StopRenewingCardOrderRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[17]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1422,7 +1775,7 @@ func (x *StopRenewingCardOrderRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StopRenewingCardOrderRequest.ProtoReflect.Descriptor instead.
 func (*StopRenewingCardOrderRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{17}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *StopRenewingCardOrderRequest) GetOrder() string {
@@ -1441,7 +1794,7 @@ type DismissCardOrderRequest struct {
 
 func (x *DismissCardOrderRequest) Reset() {
 	*x = DismissCardOrderRequest{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[18]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1453,7 +1806,7 @@ func (x *DismissCardOrderRequest) String() string {
 func (*DismissCardOrderRequest) ProtoMessage() {}
 
 func (x *DismissCardOrderRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[18]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1466,7 +1819,7 @@ func (x *DismissCardOrderRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DismissCardOrderRequest.ProtoReflect.Descriptor instead.
 func (*DismissCardOrderRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{18}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *DismissCardOrderRequest) GetOrder() string {
@@ -1485,7 +1838,7 @@ type StopRenewalsRequest struct {
 
 func (x *StopRenewalsRequest) Reset() {
 	*x = StopRenewalsRequest{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[19]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1497,7 +1850,7 @@ func (x *StopRenewalsRequest) String() string {
 func (*StopRenewalsRequest) ProtoMessage() {}
 
 func (x *StopRenewalsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[19]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1510,7 +1863,7 @@ func (x *StopRenewalsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StopRenewalsRequest.ProtoReflect.Descriptor instead.
 func (*StopRenewalsRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{19}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *StopRenewalsRequest) GetContract() string {
@@ -1530,7 +1883,7 @@ type StopRenewalsResponse struct {
 
 func (x *StopRenewalsResponse) Reset() {
 	*x = StopRenewalsResponse{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[20]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1542,7 +1895,7 @@ func (x *StopRenewalsResponse) String() string {
 func (*StopRenewalsResponse) ProtoMessage() {}
 
 func (x *StopRenewalsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[20]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1555,7 +1908,7 @@ func (x *StopRenewalsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StopRenewalsResponse.ProtoReflect.Descriptor instead.
 func (*StopRenewalsResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{20}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *StopRenewalsResponse) GetStopping() int32 {
@@ -1569,14 +1922,17 @@ var File_streamgate_api_v1_card_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_card_proto_rawDesc = "" +
 	"\n" +
-	"\x1cstreamgate/api/v1/card.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xcb\x02\n" +
+	"\x1cstreamgate/api/v1/card.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xc9\x03\n" +
 	"\x05Cards\x12?\n" +
 	"\aaccount\x18\x01 \x01(\v2 .streamgate.api.v1.StripeAccountH\x00R\aaccount\x88\x01\x01\x12<\n" +
 	"\tpolled_at\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampH\x01R\bpolledAt\x88\x01\x01\x12\x1d\n" +
 	"\aproblem\x18\x03 \x01(\tH\x02R\aproblem\x88\x01\x01\x12 \n" +
 	"\vunfulfilled\x18\x04 \x01(\x05R\vunfulfilled\x12\x1e\n" +
 	"\bstand_in\x18\x05 \x01(\bH\x03R\astandIn\x88\x01\x01\x12!\n" +
-	"\tattention\x18\x06 \x01(\x05H\x04R\tattention\x88\x01\x01B\n" +
+	"\tattention\x18\x06 \x01(\x05H\x04R\tattention\x88\x01\x01\x12=\n" +
+	"\aoptions\x18\a \x01(\v2\x1e.streamgate.api.v1.CardOptionsH\x05R\aoptions\x88\x01\x01\x12\"\n" +
+	"\n" +
+	"sends_mail\x18\b \x01(\bH\x06R\tsendsMail\x88\x01\x01B\n" +
 	"\n" +
 	"\b_accountB\f\n" +
 	"\n" +
@@ -1585,7 +1941,34 @@ const file_streamgate_api_v1_card_proto_rawDesc = "" +
 	"\b_problemB\v\n" +
 	"\t_stand_inB\f\n" +
 	"\n" +
-	"_attention\"\xcf\x02\n" +
+	"_attentionB\n" +
+	"\n" +
+	"\b_optionsB\r\n" +
+	"\v_sends_mail\"\xeb\x01\n" +
+	"\vCardOptions\x12\x1f\n" +
+	"\vcancel_page\x18\x01 \x01(\bR\n" +
+	"cancelPage\x12'\n" +
+	"\x0fwithdrawal_page\x18\x02 \x01(\bR\x0ewithdrawalPage\x12#\n" +
+	"\ryearly_notice\x18\x03 \x01(\bR\fyearlyNotice\x12\x18\n" +
+	"\aconsent\x18\x04 \x01(\bR\aconsent\x12&\n" +
+	"\fconsent_text\x18\x05 \x01(\tH\x00R\vconsentText\x88\x01\x01\x12\x1a\n" +
+	"\binvoices\x18\x06 \x01(\bR\binvoicesB\x0f\n" +
+	"\r_consent_text\"\x89\x03\n" +
+	"\x11CardOptionChanges\x12,\n" +
+	"\vcancel_page\x18\x01 \x01(\bB\x06\x8a\xe7\x18\x02p\x01H\x00R\n" +
+	"cancelPage\x88\x01\x01\x124\n" +
+	"\x0fwithdrawal_page\x18\x02 \x01(\bB\x06\x8a\xe7\x18\x02p\x01H\x01R\x0ewithdrawalPage\x88\x01\x01\x120\n" +
+	"\ryearly_notice\x18\x03 \x01(\bB\x06\x8a\xe7\x18\x02p\x01H\x02R\fyearlyNotice\x88\x01\x01\x12%\n" +
+	"\aconsent\x18\x04 \x01(\bB\x06\x8a\xe7\x18\x02p\x01H\x03R\aconsent\x88\x01\x01\x12.\n" +
+	"\fconsent_text\x18\x05 \x01(\tB\x06\x8a\xe7\x18\x02p\x01H\x04R\vconsentText\x88\x01\x01\x12'\n" +
+	"\binvoices\x18\x06 \x01(\bB\x06\x8a\xe7\x18\x02p\x01H\x05R\binvoices\x88\x01\x01B\x0e\n" +
+	"\f_cancel_pageB\x12\n" +
+	"\x10_withdrawal_pageB\x10\n" +
+	"\x0e_yearly_noticeB\n" +
+	"\n" +
+	"\b_consentB\x0f\n" +
+	"\r_consent_textB\v\n" +
+	"\t_invoices\"\xcf\x02\n" +
 	"\rStripeAccount\x12\x17\n" +
 	"\x04name\x18\x01 \x01(\tH\x00R\x04name\x88\x01\x01\x12\x1f\n" +
 	"\bcurrency\x18\x02 \x01(\tH\x01R\bcurrency\x88\x01\x01\x12\x12\n" +
@@ -1599,7 +1982,7 @@ const file_streamgate_api_v1_card_proto_rawDesc = "" +
 	"\t_currencyB\x12\n" +
 	"\x10_webhook_problemB\r\n" +
 	"\v_portal_urlB\t\n" +
-	"\a_paused\"\xc2\x04\n" +
+	"\a_paused\"\x99\x06\n" +
 	"\bCardSale\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12)\n" +
 	"\bcontract\x18\x02 \x01(\tB\r\x8a\xe7\x18\t\n" +
@@ -1617,7 +2000,15 @@ const file_streamgate_api_v1_card_proto_rawDesc = "" +
 	" \x01(\v2\x1a.google.protobuf.TimestampH\x05R\aendedAt\x88\x01\x01\x12\x10\n" +
 	"\x03url\x18\v \x01(\tR\x03url\x12\x12\n" +
 	"\x04sold\x18\f \x01(\x05R\x04sold\x12&\n" +
-	"\freplaced_url\x18\r \x01(\tH\x06R\vreplacedUrl\x88\x01\x01B\b\n" +
+	"\freplaced_url\x18\r \x01(\tH\x06R\vreplacedUrl\x88\x01\x01\x12!\n" +
+	"\n" +
+	"tax_on_top\x18\x0e \x01(\bH\aR\btaxOnTop\x88\x01\x01\x12\"\n" +
+	"\n" +
+	"trial_days\x18\x0f \x01(\x05H\bR\ttrialDays\x88\x01\x01\x12\"\n" +
+	"\n" +
+	"pass_codes\x18\x10 \x01(\bH\tR\tpassCodes\x88\x01\x01\x12*\n" +
+	"\x0estripe_product\x18\x11 \x01(\tH\n" +
+	"R\rstripeProduct\x88\x01\x01B\b\n" +
 	"\x06_everyB\x10\n" +
 	"\x0e_lasts_secondsB\x06\n" +
 	"\x04_taxB\f\n" +
@@ -1625,7 +2016,11 @@ const file_streamgate_api_v1_card_proto_rawDesc = "" +
 	"_no_resaleB\x12\n" +
 	"\x10_promotion_codesB\v\n" +
 	"\t_ended_atB\x0f\n" +
-	"\r_replaced_url\"\xd5\x01\n" +
+	"\r_replaced_urlB\r\n" +
+	"\v_tax_on_topB\r\n" +
+	"\v_trial_daysB\r\n" +
+	"\v_pass_codesB\x11\n" +
+	"\x0f_stripe_product\"\xd5\x01\n" +
 	"\vCardMembers\x12\x14\n" +
 	"\x05count\x18\x01 \x01(\x05R\x05count\x12\x19\n" +
 	"\bpast_due\x18\x02 \x01(\x05R\apastDue\x12\x10\n" +
@@ -1633,7 +2028,7 @@ const file_streamgate_api_v1_card_proto_rawDesc = "" +
 	"\rcancellations\x18\x04 \x01(\x05R\rcancellations\x12%\n" +
 	"\x0emonthly_income\x18\x05 \x03(\tR\rmonthlyIncome\x12\x1a\n" +
 	"\brenewing\x18\x06 \x01(\x05R\brenewing\x12\x1a\n" +
-	"\bstopping\x18\a \x01(\x05R\bstopping\"\xa8\x05\n" +
+	"\bstopping\x18\a \x01(\x05R\bstopping\"\xad\a\n" +
 	"\tCardOrder\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04sale\x18\x02 \x01(\tR\x04sale\x12)\n" +
@@ -1655,7 +2050,12 @@ const file_streamgate_api_v1_card_proto_rawDesc = "" +
 	"membership\x88\x01\x01\x12\x1f\n" +
 	"\breplaces\x18\r \x01(\tH\x06R\breplaces\x88\x01\x01\x12&\n" +
 	"\fduplicate_of\x18\x0e \x01(\tH\aR\vduplicateOf\x88\x01\x01\x12!\n" +
-	"\tattention\x18\x0f \x01(\tH\bR\tattention\x88\x01\x01B\v\n" +
+	"\tattention\x18\x0f \x01(\tH\bR\tattention\x88\x01\x01\x12\x1d\n" +
+	"\aconsent\x18\x10 \x01(\tH\tR\aconsent\x88\x01\x01\x12 \n" +
+	"\thad_trial\x18\x11 \x01(\bH\n" +
+	"R\bhadTrial\x88\x01\x01\x12B\n" +
+	"\fcancelled_at\x18\x12 \x01(\v2\x1a.google.protobuf.TimestampH\vR\vcancelledAt\x88\x01\x01\x12B\n" +
+	"\fwithdrawn_at\x18\x13 \x01(\v2\x1a.google.protobuf.TimestampH\fR\vwithdrawnAt\x88\x01\x01B\v\n" +
 	"\t_token_idB\t\n" +
 	"\a_detailB\v\n" +
 	"\t_refundedB\x11\n" +
@@ -1665,7 +2065,13 @@ const file_streamgate_api_v1_card_proto_rawDesc = "" +
 	"\t_replacesB\x0f\n" +
 	"\r_duplicate_ofB\f\n" +
 	"\n" +
-	"_attention\"\xd0\x02\n" +
+	"_attentionB\n" +
+	"\n" +
+	"\b_consentB\f\n" +
+	"\n" +
+	"_had_trialB\x0f\n" +
+	"\r_cancelled_atB\x0f\n" +
+	"\r_withdrawn_at\"\x82\x03\n" +
 	"\n" +
 	"Membership\x128\n" +
 	"\x05state\x18\x01 \x01(\tB\"\x8a\xe7\x18\x1e\x12\x1cactive past_due ending endedR\x05state\x12\x14\n" +
@@ -1678,14 +2084,23 @@ const file_streamgate_api_v1_card_proto_rawDesc = "" +
 	"portal_url\x18\x05 \x01(\tH\x00R\tportalUrl\x88\x01\x01\x12\x1b\n" +
 	"\x06reason\x18\x06 \x01(\tH\x01R\x06reason\x88\x01\x01\x12$\n" +
 	"\vinvoice_url\x18\a \x01(\tH\x02R\n" +
-	"invoiceUrl\x88\x01\x01B\r\n" +
+	"invoiceUrl\x88\x01\x01\x12!\n" +
+	"\n" +
+	"tax_on_top\x18\b \x01(\bH\x03R\btaxOnTop\x88\x01\x01B\r\n" +
 	"\v_portal_urlB\t\n" +
 	"\a_reasonB\x0e\n" +
-	"\f_invoice_url\"\x11\n" +
+	"\f_invoice_urlB\r\n" +
+	"\v_tax_on_top\"\x11\n" +
 	"\x0fGetCardsRequest\"C\n" +
 	"\x13ConnectCardsRequest\x12\x16\n" +
 	"\x03key\x18\x01 \x01(\tB\x04\xe2A\x01\x02R\x03key\x12\x14\n" +
-	"\x05force\x18\x02 \x01(\bR\x05force\".\n" +
+	"\x05force\x18\x02 \x01(\bR\x05force\"\xa9\x01\n" +
+	"\x12UpdateCardsRequest\x12D\n" +
+	"\achanges\x18\x01 \x01(\v2$.streamgate.api.v1.CardOptionChangesB\x04\xe2A\x01\x02R\achanges\x12M\n" +
+	"\vupdate_mask\x18\x02 \x01(\v2\x1a.google.protobuf.FieldMaskB\x10\x8a\xe7\x18\f\n" +
+	"\n" +
+	"UpdateMaskR\n" +
+	"updateMask\".\n" +
 	"\x16DisconnectCardsRequest\x12\x14\n" +
 	"\x05force\x18\x01 \x01(\bR\x05force\"A\n" +
 	"\x14ListCardSalesRequest\x12)\n" +
@@ -1703,7 +2118,7 @@ const file_streamgate_api_v1_card_proto_rawDesc = "" +
 	"\b_membersB\n" +
 	"\n" +
 	"\b_problemB\t\n" +
-	"\a_videos\"\xff\x01\n" +
+	"\a_videos\"\xdb\x02\n" +
 	"\x11SellByCardRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12\x1a\n" +
@@ -1713,7 +2128,14 @@ const file_streamgate_api_v1_card_proto_rawDesc = "" +
 	"\rlasts_seconds\x18\x04 \x01(\x03R\flastsSeconds\x12\x10\n" +
 	"\x03tax\x18\x05 \x01(\bR\x03tax\x12\x1b\n" +
 	"\tno_resale\x18\x06 \x01(\bR\bnoResale\x12'\n" +
-	"\x0fpromotion_codes\x18\a \x01(\bR\x0epromotionCodes\"S\n" +
+	"\x0fpromotion_codes\x18\a \x01(\bR\x0epromotionCodes\x12\x1c\n" +
+	"\n" +
+	"tax_on_top\x18\b \x01(\bR\btaxOnTop\x12\x1d\n" +
+	"\n" +
+	"trial_days\x18\t \x01(\x05R\ttrialDays\x12\x1d\n" +
+	"\n" +
+	"pass_codes\x18\n" +
+	" \x01(\bR\tpassCodes\"S\n" +
 	"\x12EndCardSaleRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12\x12\n" +
@@ -1751,10 +2173,11 @@ const file_streamgate_api_v1_card_proto_rawDesc = "" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\"2\n" +
 	"\x14StopRenewalsResponse\x12\x1a\n" +
-	"\bstopping\x18\x01 \x01(\x05R\bstopping2\x9c\f\n" +
+	"\bstopping\x18\x01 \x01(\x05R\bstopping2\x88\r\n" +
 	"\vCardService\x12[\n" +
 	"\bGetCards\x12\".streamgate.api.v1.GetCardsRequest\x1a\x18.streamgate.api.v1.Cards\"\x11\x82\xd3\xe4\x93\x02\v\x12\t/v1/cards\x12l\n" +
-	"\fConnectCards\x12&.streamgate.api.v1.ConnectCardsRequest\x1a\x18.streamgate.api.v1.Cards\"\x1a\x8a\xe7\x18\x02 \x01\x82\xd3\xe4\x93\x02\x0e:\x01*\x1a\t/v1/cards\x12g\n" +
+	"\fConnectCards\x12&.streamgate.api.v1.ConnectCardsRequest\x1a\x18.streamgate.api.v1.Cards\"\x1a\x8a\xe7\x18\x02 \x01\x82\xd3\xe4\x93\x02\x0e:\x01*\x1a\t/v1/cards\x12j\n" +
+	"\vUpdateCards\x12%.streamgate.api.v1.UpdateCardsRequest\x1a\x18.streamgate.api.v1.Cards\"\x1a\x82\xd3\xe4\x93\x02\x14:\achanges2\t/v1/cards\x12g\n" +
 	"\x0fDisconnectCards\x12).streamgate.api.v1.DisconnectCardsRequest\x1a\x16.google.protobuf.Empty\"\x11\x82\xd3\xe4\x93\x02\v*\t/v1/cards\x12\x8c\x01\n" +
 	"\rListCardSales\x12'.streamgate.api.v1.ListCardSalesRequest\x1a(.streamgate.api.v1.ListCardSalesResponse\"(\x82\xd3\xe4\x93\x02\"\x12 /v1/passes/{contract}/card_sales\x12|\n" +
 	"\n" +
@@ -1781,75 +2204,85 @@ func file_streamgate_api_v1_card_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_card_proto_rawDescData
 }
 
-var file_streamgate_api_v1_card_proto_msgTypes = make([]protoimpl.MessageInfo, 21)
+var file_streamgate_api_v1_card_proto_msgTypes = make([]protoimpl.MessageInfo, 24)
 var file_streamgate_api_v1_card_proto_goTypes = []any{
 	(*Cards)(nil),                        // 0: streamgate.api.v1.Cards
-	(*StripeAccount)(nil),                // 1: streamgate.api.v1.StripeAccount
-	(*CardSale)(nil),                     // 2: streamgate.api.v1.CardSale
-	(*CardMembers)(nil),                  // 3: streamgate.api.v1.CardMembers
-	(*CardOrder)(nil),                    // 4: streamgate.api.v1.CardOrder
-	(*Membership)(nil),                   // 5: streamgate.api.v1.Membership
-	(*GetCardsRequest)(nil),              // 6: streamgate.api.v1.GetCardsRequest
-	(*ConnectCardsRequest)(nil),          // 7: streamgate.api.v1.ConnectCardsRequest
-	(*DisconnectCardsRequest)(nil),       // 8: streamgate.api.v1.DisconnectCardsRequest
-	(*ListCardSalesRequest)(nil),         // 9: streamgate.api.v1.ListCardSalesRequest
-	(*ListCardSalesResponse)(nil),        // 10: streamgate.api.v1.ListCardSalesResponse
-	(*SellByCardRequest)(nil),            // 11: streamgate.api.v1.SellByCardRequest
-	(*EndCardSaleRequest)(nil),           // 12: streamgate.api.v1.EndCardSaleRequest
-	(*ListCardOrdersRequest)(nil),        // 13: streamgate.api.v1.ListCardOrdersRequest
-	(*ListCardOrdersResponse)(nil),       // 14: streamgate.api.v1.ListCardOrdersResponse
-	(*RefundCardOrderRequest)(nil),       // 15: streamgate.api.v1.RefundCardOrderRequest
-	(*SettleCardOrderRequest)(nil),       // 16: streamgate.api.v1.SettleCardOrderRequest
-	(*StopRenewingCardOrderRequest)(nil), // 17: streamgate.api.v1.StopRenewingCardOrderRequest
-	(*DismissCardOrderRequest)(nil),      // 18: streamgate.api.v1.DismissCardOrderRequest
-	(*StopRenewalsRequest)(nil),          // 19: streamgate.api.v1.StopRenewalsRequest
-	(*StopRenewalsResponse)(nil),         // 20: streamgate.api.v1.StopRenewalsResponse
-	(*timestamppb.Timestamp)(nil),        // 21: google.protobuf.Timestamp
-	(*fieldmaskpb.FieldMask)(nil),        // 22: google.protobuf.FieldMask
-	(*emptypb.Empty)(nil),                // 23: google.protobuf.Empty
+	(*CardOptions)(nil),                  // 1: streamgate.api.v1.CardOptions
+	(*CardOptionChanges)(nil),            // 2: streamgate.api.v1.CardOptionChanges
+	(*StripeAccount)(nil),                // 3: streamgate.api.v1.StripeAccount
+	(*CardSale)(nil),                     // 4: streamgate.api.v1.CardSale
+	(*CardMembers)(nil),                  // 5: streamgate.api.v1.CardMembers
+	(*CardOrder)(nil),                    // 6: streamgate.api.v1.CardOrder
+	(*Membership)(nil),                   // 7: streamgate.api.v1.Membership
+	(*GetCardsRequest)(nil),              // 8: streamgate.api.v1.GetCardsRequest
+	(*ConnectCardsRequest)(nil),          // 9: streamgate.api.v1.ConnectCardsRequest
+	(*UpdateCardsRequest)(nil),           // 10: streamgate.api.v1.UpdateCardsRequest
+	(*DisconnectCardsRequest)(nil),       // 11: streamgate.api.v1.DisconnectCardsRequest
+	(*ListCardSalesRequest)(nil),         // 12: streamgate.api.v1.ListCardSalesRequest
+	(*ListCardSalesResponse)(nil),        // 13: streamgate.api.v1.ListCardSalesResponse
+	(*SellByCardRequest)(nil),            // 14: streamgate.api.v1.SellByCardRequest
+	(*EndCardSaleRequest)(nil),           // 15: streamgate.api.v1.EndCardSaleRequest
+	(*ListCardOrdersRequest)(nil),        // 16: streamgate.api.v1.ListCardOrdersRequest
+	(*ListCardOrdersResponse)(nil),       // 17: streamgate.api.v1.ListCardOrdersResponse
+	(*RefundCardOrderRequest)(nil),       // 18: streamgate.api.v1.RefundCardOrderRequest
+	(*SettleCardOrderRequest)(nil),       // 19: streamgate.api.v1.SettleCardOrderRequest
+	(*StopRenewingCardOrderRequest)(nil), // 20: streamgate.api.v1.StopRenewingCardOrderRequest
+	(*DismissCardOrderRequest)(nil),      // 21: streamgate.api.v1.DismissCardOrderRequest
+	(*StopRenewalsRequest)(nil),          // 22: streamgate.api.v1.StopRenewalsRequest
+	(*StopRenewalsResponse)(nil),         // 23: streamgate.api.v1.StopRenewalsResponse
+	(*timestamppb.Timestamp)(nil),        // 24: google.protobuf.Timestamp
+	(*fieldmaskpb.FieldMask)(nil),        // 25: google.protobuf.FieldMask
+	(*emptypb.Empty)(nil),                // 26: google.protobuf.Empty
 }
 var file_streamgate_api_v1_card_proto_depIdxs = []int32{
-	1,  // 0: streamgate.api.v1.Cards.account:type_name -> streamgate.api.v1.StripeAccount
-	21, // 1: streamgate.api.v1.Cards.polled_at:type_name -> google.protobuf.Timestamp
-	21, // 2: streamgate.api.v1.StripeAccount.connected_at:type_name -> google.protobuf.Timestamp
-	21, // 3: streamgate.api.v1.CardSale.created_at:type_name -> google.protobuf.Timestamp
-	21, // 4: streamgate.api.v1.CardSale.ended_at:type_name -> google.protobuf.Timestamp
-	21, // 5: streamgate.api.v1.CardOrder.created_at:type_name -> google.protobuf.Timestamp
-	5,  // 6: streamgate.api.v1.CardOrder.membership:type_name -> streamgate.api.v1.Membership
-	21, // 7: streamgate.api.v1.Membership.paid_until:type_name -> google.protobuf.Timestamp
-	2,  // 8: streamgate.api.v1.ListCardSalesResponse.card_sales:type_name -> streamgate.api.v1.CardSale
-	3,  // 9: streamgate.api.v1.ListCardSalesResponse.members:type_name -> streamgate.api.v1.CardMembers
-	22, // 10: streamgate.api.v1.ListCardOrdersRequest.fields:type_name -> google.protobuf.FieldMask
-	4,  // 11: streamgate.api.v1.ListCardOrdersResponse.card_orders:type_name -> streamgate.api.v1.CardOrder
-	6,  // 12: streamgate.api.v1.CardService.GetCards:input_type -> streamgate.api.v1.GetCardsRequest
-	7,  // 13: streamgate.api.v1.CardService.ConnectCards:input_type -> streamgate.api.v1.ConnectCardsRequest
-	8,  // 14: streamgate.api.v1.CardService.DisconnectCards:input_type -> streamgate.api.v1.DisconnectCardsRequest
-	9,  // 15: streamgate.api.v1.CardService.ListCardSales:input_type -> streamgate.api.v1.ListCardSalesRequest
-	11, // 16: streamgate.api.v1.CardService.SellByCard:input_type -> streamgate.api.v1.SellByCardRequest
-	12, // 17: streamgate.api.v1.CardService.EndCardSale:input_type -> streamgate.api.v1.EndCardSaleRequest
-	13, // 18: streamgate.api.v1.CardService.ListCardOrders:input_type -> streamgate.api.v1.ListCardOrdersRequest
-	15, // 19: streamgate.api.v1.CardService.RefundCardOrder:input_type -> streamgate.api.v1.RefundCardOrderRequest
-	16, // 20: streamgate.api.v1.CardService.SettleCardOrder:input_type -> streamgate.api.v1.SettleCardOrderRequest
-	17, // 21: streamgate.api.v1.CardService.StopRenewingCardOrder:input_type -> streamgate.api.v1.StopRenewingCardOrderRequest
-	19, // 22: streamgate.api.v1.CardService.StopRenewals:input_type -> streamgate.api.v1.StopRenewalsRequest
-	18, // 23: streamgate.api.v1.CardService.DismissCardOrder:input_type -> streamgate.api.v1.DismissCardOrderRequest
-	0,  // 24: streamgate.api.v1.CardService.GetCards:output_type -> streamgate.api.v1.Cards
-	0,  // 25: streamgate.api.v1.CardService.ConnectCards:output_type -> streamgate.api.v1.Cards
-	23, // 26: streamgate.api.v1.CardService.DisconnectCards:output_type -> google.protobuf.Empty
-	10, // 27: streamgate.api.v1.CardService.ListCardSales:output_type -> streamgate.api.v1.ListCardSalesResponse
-	2,  // 28: streamgate.api.v1.CardService.SellByCard:output_type -> streamgate.api.v1.CardSale
-	23, // 29: streamgate.api.v1.CardService.EndCardSale:output_type -> google.protobuf.Empty
-	14, // 30: streamgate.api.v1.CardService.ListCardOrders:output_type -> streamgate.api.v1.ListCardOrdersResponse
-	4,  // 31: streamgate.api.v1.CardService.RefundCardOrder:output_type -> streamgate.api.v1.CardOrder
-	4,  // 32: streamgate.api.v1.CardService.SettleCardOrder:output_type -> streamgate.api.v1.CardOrder
-	4,  // 33: streamgate.api.v1.CardService.StopRenewingCardOrder:output_type -> streamgate.api.v1.CardOrder
-	20, // 34: streamgate.api.v1.CardService.StopRenewals:output_type -> streamgate.api.v1.StopRenewalsResponse
-	4,  // 35: streamgate.api.v1.CardService.DismissCardOrder:output_type -> streamgate.api.v1.CardOrder
-	24, // [24:36] is the sub-list for method output_type
-	12, // [12:24] is the sub-list for method input_type
-	12, // [12:12] is the sub-list for extension type_name
-	12, // [12:12] is the sub-list for extension extendee
-	0,  // [0:12] is the sub-list for field type_name
+	3,  // 0: streamgate.api.v1.Cards.account:type_name -> streamgate.api.v1.StripeAccount
+	24, // 1: streamgate.api.v1.Cards.polled_at:type_name -> google.protobuf.Timestamp
+	1,  // 2: streamgate.api.v1.Cards.options:type_name -> streamgate.api.v1.CardOptions
+	24, // 3: streamgate.api.v1.StripeAccount.connected_at:type_name -> google.protobuf.Timestamp
+	24, // 4: streamgate.api.v1.CardSale.created_at:type_name -> google.protobuf.Timestamp
+	24, // 5: streamgate.api.v1.CardSale.ended_at:type_name -> google.protobuf.Timestamp
+	24, // 6: streamgate.api.v1.CardOrder.created_at:type_name -> google.protobuf.Timestamp
+	7,  // 7: streamgate.api.v1.CardOrder.membership:type_name -> streamgate.api.v1.Membership
+	24, // 8: streamgate.api.v1.CardOrder.cancelled_at:type_name -> google.protobuf.Timestamp
+	24, // 9: streamgate.api.v1.CardOrder.withdrawn_at:type_name -> google.protobuf.Timestamp
+	24, // 10: streamgate.api.v1.Membership.paid_until:type_name -> google.protobuf.Timestamp
+	2,  // 11: streamgate.api.v1.UpdateCardsRequest.changes:type_name -> streamgate.api.v1.CardOptionChanges
+	25, // 12: streamgate.api.v1.UpdateCardsRequest.update_mask:type_name -> google.protobuf.FieldMask
+	4,  // 13: streamgate.api.v1.ListCardSalesResponse.card_sales:type_name -> streamgate.api.v1.CardSale
+	5,  // 14: streamgate.api.v1.ListCardSalesResponse.members:type_name -> streamgate.api.v1.CardMembers
+	25, // 15: streamgate.api.v1.ListCardOrdersRequest.fields:type_name -> google.protobuf.FieldMask
+	6,  // 16: streamgate.api.v1.ListCardOrdersResponse.card_orders:type_name -> streamgate.api.v1.CardOrder
+	8,  // 17: streamgate.api.v1.CardService.GetCards:input_type -> streamgate.api.v1.GetCardsRequest
+	9,  // 18: streamgate.api.v1.CardService.ConnectCards:input_type -> streamgate.api.v1.ConnectCardsRequest
+	10, // 19: streamgate.api.v1.CardService.UpdateCards:input_type -> streamgate.api.v1.UpdateCardsRequest
+	11, // 20: streamgate.api.v1.CardService.DisconnectCards:input_type -> streamgate.api.v1.DisconnectCardsRequest
+	12, // 21: streamgate.api.v1.CardService.ListCardSales:input_type -> streamgate.api.v1.ListCardSalesRequest
+	14, // 22: streamgate.api.v1.CardService.SellByCard:input_type -> streamgate.api.v1.SellByCardRequest
+	15, // 23: streamgate.api.v1.CardService.EndCardSale:input_type -> streamgate.api.v1.EndCardSaleRequest
+	16, // 24: streamgate.api.v1.CardService.ListCardOrders:input_type -> streamgate.api.v1.ListCardOrdersRequest
+	18, // 25: streamgate.api.v1.CardService.RefundCardOrder:input_type -> streamgate.api.v1.RefundCardOrderRequest
+	19, // 26: streamgate.api.v1.CardService.SettleCardOrder:input_type -> streamgate.api.v1.SettleCardOrderRequest
+	20, // 27: streamgate.api.v1.CardService.StopRenewingCardOrder:input_type -> streamgate.api.v1.StopRenewingCardOrderRequest
+	22, // 28: streamgate.api.v1.CardService.StopRenewals:input_type -> streamgate.api.v1.StopRenewalsRequest
+	21, // 29: streamgate.api.v1.CardService.DismissCardOrder:input_type -> streamgate.api.v1.DismissCardOrderRequest
+	0,  // 30: streamgate.api.v1.CardService.GetCards:output_type -> streamgate.api.v1.Cards
+	0,  // 31: streamgate.api.v1.CardService.ConnectCards:output_type -> streamgate.api.v1.Cards
+	0,  // 32: streamgate.api.v1.CardService.UpdateCards:output_type -> streamgate.api.v1.Cards
+	26, // 33: streamgate.api.v1.CardService.DisconnectCards:output_type -> google.protobuf.Empty
+	13, // 34: streamgate.api.v1.CardService.ListCardSales:output_type -> streamgate.api.v1.ListCardSalesResponse
+	4,  // 35: streamgate.api.v1.CardService.SellByCard:output_type -> streamgate.api.v1.CardSale
+	26, // 36: streamgate.api.v1.CardService.EndCardSale:output_type -> google.protobuf.Empty
+	17, // 37: streamgate.api.v1.CardService.ListCardOrders:output_type -> streamgate.api.v1.ListCardOrdersResponse
+	6,  // 38: streamgate.api.v1.CardService.RefundCardOrder:output_type -> streamgate.api.v1.CardOrder
+	6,  // 39: streamgate.api.v1.CardService.SettleCardOrder:output_type -> streamgate.api.v1.CardOrder
+	6,  // 40: streamgate.api.v1.CardService.StopRenewingCardOrder:output_type -> streamgate.api.v1.CardOrder
+	23, // 41: streamgate.api.v1.CardService.StopRenewals:output_type -> streamgate.api.v1.StopRenewalsResponse
+	6,  // 42: streamgate.api.v1.CardService.DismissCardOrder:output_type -> streamgate.api.v1.CardOrder
+	30, // [30:43] is the sub-list for method output_type
+	17, // [17:30] is the sub-list for method input_type
+	17, // [17:17] is the sub-list for extension type_name
+	17, // [17:17] is the sub-list for extension extendee
+	0,  // [0:17] is the sub-list for field type_name
 }
 
 func init() { file_streamgate_api_v1_card_proto_init() }
@@ -1861,17 +2294,19 @@ func file_streamgate_api_v1_card_proto_init() {
 	file_streamgate_api_v1_card_proto_msgTypes[0].OneofWrappers = []any{}
 	file_streamgate_api_v1_card_proto_msgTypes[1].OneofWrappers = []any{}
 	file_streamgate_api_v1_card_proto_msgTypes[2].OneofWrappers = []any{}
+	file_streamgate_api_v1_card_proto_msgTypes[3].OneofWrappers = []any{}
 	file_streamgate_api_v1_card_proto_msgTypes[4].OneofWrappers = []any{}
-	file_streamgate_api_v1_card_proto_msgTypes[5].OneofWrappers = []any{}
-	file_streamgate_api_v1_card_proto_msgTypes[10].OneofWrappers = []any{}
-	file_streamgate_api_v1_card_proto_msgTypes[14].OneofWrappers = []any{}
+	file_streamgate_api_v1_card_proto_msgTypes[6].OneofWrappers = []any{}
+	file_streamgate_api_v1_card_proto_msgTypes[7].OneofWrappers = []any{}
+	file_streamgate_api_v1_card_proto_msgTypes[13].OneofWrappers = []any{}
+	file_streamgate_api_v1_card_proto_msgTypes[17].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_card_proto_rawDesc), len(file_streamgate_api_v1_card_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   21,
+			NumMessages:   24,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -971,8 +971,8 @@ const file_streamgate_api_v1_event_proto_rawDesc = "" +
 	"/v1/events0\x01\x12p\n" +
 	"\vEraseEvents\x12%.streamgate.api.v1.EraseEventsRequest\x1a&.streamgate.api.v1.EraseEventsResponse\"\x12\x82\xd3\xe4\x93\x02\f*\n" +
 	"/v1/events\x1a\n" +
-	"\x8a\xe7\x18\x06eventsB\x9e\x04\x8a\xe7\x18\xd9\x03\n" +
-	"\tEventType\x1a\xcb\x03\x12\xc8\x03access.granted access.denied access.revoked access.restored viewing.started viewing.ended viewing.moved viewing.idle viewing.resumed video.created upload.completed video.ready video.errored video.published video.unpublished video.deleted gate.updated live.started live.interrupted live.ended pass.claimed pass.moved pass.taken_back pass.kept pass.failed order.paid order.renewed order.refunded order.disputed order.unfulfilled check.failing check.recoveredZ>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
+	"\x8a\xe7\x18\x06eventsB\xcc\x04\x8a\xe7\x18\x87\x04\n" +
+	"\tEventType\x1a\xf9\x03\x12\xf6\x03access.granted access.denied access.revoked access.restored viewing.started viewing.ended viewing.moved viewing.idle viewing.resumed video.created upload.completed video.ready video.errored video.published video.unpublished video.deleted gate.updated live.started live.interrupted live.ended pass.claimed pass.moved pass.taken_back pass.kept pass.failed order.paid order.renewed order.refunded order.disputed order.unfulfilled order.cancelled order.withdrawn order.resumed check.failing check.recoveredZ>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
 
 var (
 	file_streamgate_api_v1_event_proto_rawDescOnce sync.Once

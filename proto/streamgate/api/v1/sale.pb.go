@@ -144,7 +144,12 @@ type OfferPlan struct {
 	// Whether it is known to open every episode of the video's series.
 	OpensSeries *bool `protobuf:"varint,13,opt,name=opens_series,json=opensSeries,proto3,oneof" json:"opens_series,omitempty"`
 	// How many of its videos are besides this video and its series.
-	MoreVideos    *int32 `protobuf:"varint,14,opt,name=more_videos,json=moreVideos,proto3,oneof" json:"more_videos,omitempty"`
+	MoreVideos *int32 `protobuf:"varint,14,opt,name=more_videos,json=moreVideos,proto3,oneof" json:"more_videos,omitempty"`
+	// The free days with which a membership begins, for a customer who has had no trial.
+	TrialDays *int32 `protobuf:"varint,15,opt,name=trial_days,json=trialDays,proto3,oneof" json:"trial_days,omitempty"`
+	// Stripe works out the tax. The price includes that, unless tax_on_top is set too.
+	Tax           *bool `protobuf:"varint,16,opt,name=tax,proto3,oneof" json:"tax,omitempty"`
+	TaxOnTop      *bool `protobuf:"varint,17,opt,name=tax_on_top,json=taxOnTop,proto3,oneof" json:"tax_on_top,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -275,6 +280,27 @@ func (x *OfferPlan) GetMoreVideos() int32 {
 		return *x.MoreVideos
 	}
 	return 0
+}
+
+func (x *OfferPlan) GetTrialDays() int32 {
+	if x != nil && x.TrialDays != nil {
+		return *x.TrialDays
+	}
+	return 0
+}
+
+func (x *OfferPlan) GetTax() bool {
+	if x != nil && x.Tax != nil {
+		return *x.Tax
+	}
+	return false
+}
+
+func (x *OfferPlan) GetTaxOnTop() bool {
+	if x != nil && x.TaxOnTop != nil {
+		return *x.TaxOnTop
+	}
+	return false
 }
 
 // A contract that sells passes.
@@ -1241,7 +1267,7 @@ const file_streamgate_api_v1_sale_proto_rawDesc = "" +
 	"\x05plans\x18\x06 \x03(\v2\x1c.streamgate.api.v1.OfferPlanB\n" +
 	"\xe2A\x01\x03\x8a\xe7\x18\x02h\x01R\x05plansB\x06\n" +
 	"\x04_urlB\b\n" +
-	"\x06_words\"\xd6\x04\n" +
+	"\x06_words\"\xda\x05\n" +
 	"\tOfferPlan\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x19\n" +
 	"\x05chain\x18\x02 \x01(\x04H\x00R\x05chain\x88\x01\x01\x12&\n" +
@@ -1263,7 +1289,12 @@ const file_streamgate_api_v1_sale_proto_rawDesc = "" +
 	"\fopens_series\x18\r \x01(\bH\n" +
 	"R\vopensSeries\x88\x01\x01\x12$\n" +
 	"\vmore_videos\x18\x0e \x01(\x05H\vR\n" +
-	"moreVideos\x88\x01\x01B\b\n" +
+	"moreVideos\x88\x01\x01\x12\"\n" +
+	"\n" +
+	"trial_days\x18\x0f \x01(\x05H\fR\ttrialDays\x88\x01\x01\x12\x15\n" +
+	"\x03tax\x18\x10 \x01(\bH\rR\x03tax\x88\x01\x01\x12!\n" +
+	"\n" +
+	"tax_on_top\x18\x11 \x01(\bH\x0eR\btaxOnTop\x88\x01\x01B\b\n" +
 	"\x06_chainB\a\n" +
 	"\x05_passB\f\n" +
 	"\n" +
@@ -1276,7 +1307,10 @@ const file_streamgate_api_v1_sale_proto_rawDesc = "" +
 	"\x06_wordsB\x0e\n" +
 	"\f_video_countB\x0f\n" +
 	"\r_opens_seriesB\x0e\n" +
-	"\f_more_videos\"J\n" +
+	"\f_more_videosB\r\n" +
+	"\v_trial_daysB\x06\n" +
+	"\x04_taxB\r\n" +
+	"\v_tax_on_top\"J\n" +
 	"\aSaleRef\x12\x14\n" +
 	"\x05chain\x18\x01 \x01(\x04R\x05chain\x12)\n" +
 	"\bcontract\x18\x02 \x01(\tB\r\x8a\xe7\x18\t\n" +

@@ -44,7 +44,13 @@ type Site struct {
 	HomeUrl   *string                `protobuf:"bytes,7,opt,name=home_url,json=homeUrl,proto3,oneof" json:"home_url,omitempty"`
 	UpdatedAt *timestamppb.Timestamp `protobuf:"bytes,8,opt,name=updated_at,json=updatedAt,proto3,oneof" json:"updated_at,omitempty"`
 	// Everybody sees a sharp frame of each gated video that has no poster of its own.
-	SharpThumbnails *bool `protobuf:"varint,9,opt,name=sharp_thumbnails,json=sharpThumbnails,proto3,oneof" json:"sharp_thumbnails,omitempty"`
+	SharpThumbnails *bool   `protobuf:"varint,9,opt,name=sharp_thumbnails,json=sharpThumbnails,proto3,oneof" json:"sharp_thumbnails,omitempty"`
+	PrivacyUrl      *string `protobuf:"bytes,10,opt,name=privacy_url,json=privacyUrl,proto3,oneof" json:"privacy_url,omitempty"`
+	LegalNoticeUrl  *string `protobuf:"bytes,11,opt,name=legal_notice_url,json=legalNoticeUrl,proto3,oneof" json:"legal_notice_url,omitempty"`
+	// The origin shows each text at /terms, /privacy or /legal-notice, unless its link is set.
+	TermsText       *string `protobuf:"bytes,12,opt,name=terms_text,json=termsText,proto3,oneof" json:"terms_text,omitempty"`
+	PrivacyText     *string `protobuf:"bytes,13,opt,name=privacy_text,json=privacyText,proto3,oneof" json:"privacy_text,omitempty"`
+	LegalNoticeText *string `protobuf:"bytes,14,opt,name=legal_notice_text,json=legalNoticeText,proto3,oneof" json:"legal_notice_text,omitempty"`
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
 }
@@ -142,6 +148,41 @@ func (x *Site) GetSharpThumbnails() bool {
 	return false
 }
 
+func (x *Site) GetPrivacyUrl() string {
+	if x != nil && x.PrivacyUrl != nil {
+		return *x.PrivacyUrl
+	}
+	return ""
+}
+
+func (x *Site) GetLegalNoticeUrl() string {
+	if x != nil && x.LegalNoticeUrl != nil {
+		return *x.LegalNoticeUrl
+	}
+	return ""
+}
+
+func (x *Site) GetTermsText() string {
+	if x != nil && x.TermsText != nil {
+		return *x.TermsText
+	}
+	return ""
+}
+
+func (x *Site) GetPrivacyText() string {
+	if x != nil && x.PrivacyText != nil {
+		return *x.PrivacyText
+	}
+	return ""
+}
+
+func (x *Site) GetLegalNoticeText() string {
+	if x != nil && x.LegalNoticeText != nil {
+		return *x.LegalNoticeText
+	}
+	return ""
+}
+
 // What can change about the brand. Null or an empty text removes a field.
 type SiteChanges struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -156,6 +197,14 @@ type SiteChanges struct {
 	TermsUrl *string `protobuf:"bytes,5,opt,name=terms_url,json=termsUrl,proto3,oneof" json:"terms_url,omitempty"`
 	// Show everybody a sharp frame of each gated video that has no poster of its own, instead of a blurred one.
 	SharpThumbnails *bool `protobuf:"varint,6,opt,name=sharp_thumbnails,json=sharpThumbnails,proto3,oneof" json:"sharp_thumbnails,omitempty"`
+	// A page over https.
+	PrivacyUrl *string `protobuf:"bytes,7,opt,name=privacy_url,json=privacyUrl,proto3,oneof" json:"privacy_url,omitempty"`
+	// A page over https.
+	LegalNoticeUrl *string `protobuf:"bytes,8,opt,name=legal_notice_url,json=legalNoticeUrl,proto3,oneof" json:"legal_notice_url,omitempty"`
+	// Plain text of up to 200 KiB, like the next two. A line that begins with # is a heading.
+	TermsText       *string `protobuf:"bytes,9,opt,name=terms_text,json=termsText,proto3,oneof" json:"terms_text,omitempty"`
+	PrivacyText     *string `protobuf:"bytes,10,opt,name=privacy_text,json=privacyText,proto3,oneof" json:"privacy_text,omitempty"`
+	LegalNoticeText *string `protobuf:"bytes,11,opt,name=legal_notice_text,json=legalNoticeText,proto3,oneof" json:"legal_notice_text,omitempty"`
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
 }
@@ -230,6 +279,41 @@ func (x *SiteChanges) GetSharpThumbnails() bool {
 		return *x.SharpThumbnails
 	}
 	return false
+}
+
+func (x *SiteChanges) GetPrivacyUrl() string {
+	if x != nil && x.PrivacyUrl != nil {
+		return *x.PrivacyUrl
+	}
+	return ""
+}
+
+func (x *SiteChanges) GetLegalNoticeUrl() string {
+	if x != nil && x.LegalNoticeUrl != nil {
+		return *x.LegalNoticeUrl
+	}
+	return ""
+}
+
+func (x *SiteChanges) GetTermsText() string {
+	if x != nil && x.TermsText != nil {
+		return *x.TermsText
+	}
+	return ""
+}
+
+func (x *SiteChanges) GetPrivacyText() string {
+	if x != nil && x.PrivacyText != nil {
+		return *x.PrivacyText
+	}
+	return ""
+}
+
+func (x *SiteChanges) GetLegalNoticeText() string {
+	if x != nil && x.LegalNoticeText != nil {
+		return *x.LegalNoticeText
+	}
+	return ""
 }
 
 // What can change about an offer.
@@ -719,7 +803,7 @@ var File_streamgate_api_v1_storefront_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_storefront_proto_rawDesc = "" +
 	"\n" +
-	"\"streamgate/api/v1/storefront.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x19google/api/httpbody.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\x1a\x1cstreamgate/api/v1/sale.proto\"\xbe\x03\n" +
+	"\"streamgate/api/v1/storefront.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x19google/api/httpbody.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\x1a\x1cstreamgate/api/v1/sale.proto\"\xeb\x05\n" +
 	"\x04Site\x12\x17\n" +
 	"\x04name\x18\x01 \x01(\tH\x00R\x04name\x88\x01\x01\x12\x1b\n" +
 	"\x06accent\x18\x02 \x01(\tH\x01R\x06accent\x88\x01\x01\x12\x19\n" +
@@ -730,7 +814,16 @@ const file_streamgate_api_v1_storefront_proto_rawDesc = "" +
 	"\bhome_url\x18\a \x01(\tH\x06R\ahomeUrl\x88\x01\x01\x12>\n" +
 	"\n" +
 	"updated_at\x18\b \x01(\v2\x1a.google.protobuf.TimestampH\aR\tupdatedAt\x88\x01\x01\x12.\n" +
-	"\x10sharp_thumbnails\x18\t \x01(\bH\bR\x0fsharpThumbnails\x88\x01\x01B\a\n" +
+	"\x10sharp_thumbnails\x18\t \x01(\bH\bR\x0fsharpThumbnails\x88\x01\x01\x12$\n" +
+	"\vprivacy_url\x18\n" +
+	" \x01(\tH\tR\n" +
+	"privacyUrl\x88\x01\x01\x12-\n" +
+	"\x10legal_notice_url\x18\v \x01(\tH\n" +
+	"R\x0elegalNoticeUrl\x88\x01\x01\x12\"\n" +
+	"\n" +
+	"terms_text\x18\f \x01(\tH\vR\ttermsText\x88\x01\x01\x12&\n" +
+	"\fprivacy_text\x18\r \x01(\tH\fR\vprivacyText\x88\x01\x01\x12/\n" +
+	"\x11legal_notice_text\x18\x0e \x01(\tH\rR\x0flegalNoticeText\x88\x01\x01B\a\n" +
 	"\x05_nameB\t\n" +
 	"\a_accentB\b\n" +
 	"\x06_aboutB\n" +
@@ -741,14 +834,28 @@ const file_streamgate_api_v1_storefront_proto_rawDesc = "" +
 	"\t_logo_urlB\v\n" +
 	"\t_home_urlB\r\n" +
 	"\v_updated_atB\x13\n" +
-	"\x11_sharp_thumbnails\"\xcc\x02\n" +
+	"\x11_sharp_thumbnailsB\x0e\n" +
+	"\f_privacy_urlB\x13\n" +
+	"\x11_legal_notice_urlB\r\n" +
+	"\v_terms_textB\x0f\n" +
+	"\r_privacy_textB\x14\n" +
+	"\x12_legal_notice_text\"\xa1\x05\n" +
 	"\vSiteChanges\x12\x1f\n" +
 	"\x04name\x18\x01 \x01(\tB\x06\x8a\xe7\x18\x02p\x01H\x00R\x04name\x88\x01\x01\x12#\n" +
 	"\x06accent\x18\x02 \x01(\tB\x06\x8a\xe7\x18\x02p\x01H\x01R\x06accent\x88\x01\x01\x12!\n" +
 	"\x05about\x18\x03 \x01(\tB\x06\x8a\xe7\x18\x02p\x01H\x02R\x05about\x88\x01\x01\x12%\n" +
 	"\acontact\x18\x04 \x01(\tB\x06\x8a\xe7\x18\x02p\x01H\x03R\acontact\x88\x01\x01\x12(\n" +
 	"\tterms_url\x18\x05 \x01(\tB\x06\x8a\xe7\x18\x02p\x01H\x04R\btermsUrl\x88\x01\x01\x126\n" +
-	"\x10sharp_thumbnails\x18\x06 \x01(\bB\x06\x8a\xe7\x18\x02p\x01H\x05R\x0fsharpThumbnails\x88\x01\x01B\a\n" +
+	"\x10sharp_thumbnails\x18\x06 \x01(\bB\x06\x8a\xe7\x18\x02p\x01H\x05R\x0fsharpThumbnails\x88\x01\x01\x12,\n" +
+	"\vprivacy_url\x18\a \x01(\tB\x06\x8a\xe7\x18\x02p\x01H\x06R\n" +
+	"privacyUrl\x88\x01\x01\x125\n" +
+	"\x10legal_notice_url\x18\b \x01(\tB\x06\x8a\xe7\x18\x02p\x01H\aR\x0elegalNoticeUrl\x88\x01\x01\x12*\n" +
+	"\n" +
+	"terms_text\x18\t \x01(\tB\x06\x8a\xe7\x18\x02p\x01H\bR\ttermsText\x88\x01\x01\x12.\n" +
+	"\fprivacy_text\x18\n" +
+	" \x01(\tB\x06\x8a\xe7\x18\x02p\x01H\tR\vprivacyText\x88\x01\x01\x127\n" +
+	"\x11legal_notice_text\x18\v \x01(\tB\x06\x8a\xe7\x18\x02p\x01H\n" +
+	"R\x0flegalNoticeText\x88\x01\x01B\a\n" +
 	"\x05_nameB\t\n" +
 	"\a_accentB\b\n" +
 	"\x06_aboutB\n" +
@@ -756,7 +863,12 @@ const file_streamgate_api_v1_storefront_proto_rawDesc = "" +
 	"\b_contactB\f\n" +
 	"\n" +
 	"_terms_urlB\x13\n" +
-	"\x11_sharp_thumbnails\"\xa6\x01\n" +
+	"\x11_sharp_thumbnailsB\x0e\n" +
+	"\f_privacy_urlB\x13\n" +
+	"\x11_legal_notice_urlB\r\n" +
+	"\v_terms_textB\x0f\n" +
+	"\r_privacy_textB\x14\n" +
+	"\x12_legal_notice_text\"\xa6\x01\n" +
 	"\fOfferChanges\x12 \n" +
 	"\x03url\x18\x01 \x01(\tB\t\x8a\xe7\x18\x05@\xd0\x0fp\x01H\x00R\x03url\x88\x01\x01\x12$\n" +
 	"\x05words\x18\x02 \x01(\tB\t\x8a\xe7\x18\x05@\xc8\x01p\x01H\x01R\x05words\x88\x01\x01\x12<\n" +

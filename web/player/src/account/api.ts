@@ -20,6 +20,8 @@ export interface AccountPass extends Claim {
   video_count: number;
   /** Missing for a gift, and while the team withholds it. */
   link_secret?: string;
+  /** For the page on which its membership is cancelled. */
+  cancel_token?: string;
 }
 
 /** A pass that was ordered with the same address, and is not in the account. */

@@ -61,6 +61,10 @@ function membership(pass: AccountPass): HTMLElement[] {
   if (!isRunning(m)) return [];
 
   const ways: Choice[] = [...portalChoice(m), ...otherPlans(pass.offer_url)];
+  if (pass.cancel_token) {
+    const label = m.state === 'ending' ? t('Resume membership') : t('Cancel membership');
+    ways.push({ label, action: 'cancel', href: `/cancel#${pass.cancel_token}`, run: () => undefined });
+  }
   return [
     make(
       'section',

@@ -67,6 +67,11 @@ export interface Plan {
   price?: string;
   every?: 'month' | 'year';
   lasts_seconds?: number;
+  /** Free, for a customer who has had no trial. */
+  trial_days?: number;
+  /** The price includes tax, unless that comes on top. */
+  tax?: boolean;
+  tax_on_top?: boolean;
   /** Where it is bought, unless that is on a video's page. */
   url?: string;
   words?: string;

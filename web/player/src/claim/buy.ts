@@ -57,6 +57,7 @@ class BuyPage {
     const [earlier] = await Promise.all([this.checkouts.earlier(), this.buyer.read(true)]);
     if (earlier.isUnseen) return this.checkouts.follow();
 
+    this.sale = await this.withOwnTrial(this.sale);
     await this.useLink(handedOver || this.linkInAccount() || earlier.link);
     const { member } = this.own;
     if (this.price && member?.has(this.price)) this.price = this.sale.prices.find((p) => !member.has(p)) ?? this.price;
@@ -64,6 +65,15 @@ class BuyPage {
     this.draw();
 
     if (this.price && this.asksForEmail && this.buyer.awaited) await this.payByEmail(this.price, this.buyer.awaited);
+  }
+
+  /** A customer who is signed in must not be promised a second trial. */
+  private async withOwnTrial(sale: Sale): Promise<Sale> {
+    const withTrial = sale.prices.find((p) => p.trial_days);
+    if (!withTrial || !this.buyer.account) return sale;
+
+    const own = await readSale(withTrial.sale, toAccount).catch(() => sale);
+    return own.no_trial ? { ...sale, no_trial: own.no_trial } : sale;
   }
 
   private get asksForEmail(): boolean {
@@ -145,7 +155,7 @@ class BuyPage {
     } else if (sale.sold_out && !price.every)
       show('no', sale.pass_name, note(t('The passes are sold out.')), ...theirs, ...further);
     else {
-      const terms = termsOf(sale, price, (id) => void this.choose(id));
+      const terms = termsOf(sale, price, !!this.own.member, (id) => void this.choose(id));
       const elsewhere = otherPlansOf(sale, (plan) => plan.kind === 'card');
       showSale(sale, ...theirs, ...terms, ...this.ways(price), ...lost, ...smallPrint(sale, price), ...elsewhere);
     }
@@ -156,7 +166,8 @@ class BuyPage {
     const isLate = (): boolean => this.turns !== turn;
     this.busy = true; // the buttons still belong to the plan before
     try {
-      if (!this.sale.prices.some((p) => p.sale === id)) await this.turnTo(await readSale(id), isLate);
+      if (!this.sale.prices.some((p) => p.sale === id))
+        await this.turnTo(await readSale(id).then((sale) => this.withOwnTrial(sale)), isLate);
     } catch (e) {
       view.problem = explain(e);
     }

@@ -12,6 +12,9 @@ export interface Price {
   every?: 'month' | 'year';
   lasts_seconds?: number;
   no_resale?: boolean;
+  trial_days?: number;
+  tax?: boolean;
+  tax_on_top?: boolean;
   /** It does not open the buyer's video by itself. */
   insufficient?: boolean;
 }
@@ -52,6 +55,8 @@ export interface Sale {
   more_plans?: boolean;
   /** The recipient's other passes for the same videos. */
   overlaps?: { pass_name: string; renews?: boolean }[];
+  /** Why the recipient would pay from the first day. */
+  no_trial?: 'needs_account' | 'used';
 }
 
 interface Receipt {
@@ -98,6 +103,12 @@ function keep(one: Kept): void {
   } catch {
     // The pass arrives anyway, and the page says so.
   }
+}
+
+/** Goes on with a checkout that another page has started. */
+export function goToStripe(contract: string, { url, secret }: { url: string; secret: string }): void {
+  keep({ contract, secret, byEmail: true });
+  if (/^https?:/.test(url)) location.assign(url);
 }
 
 const linkTo = (secret: string): string => `/claim${video && `?${new URLSearchParams({ video })}`}#${secret}`;

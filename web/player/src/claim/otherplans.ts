@@ -11,7 +11,9 @@ import { secondary } from './view';
 /** What a buyer must read before paying a price. */
 export function caveatsOf(sale: Sale, price: Price): string[] {
   const { videos, overlaps = [] } = sale;
-  if (videos === 'none_yet') return [t('This pass has no videos yet. You can watch once they are published.')];
+  const aboutTrial = price.trial_days && sale.no_trial ? [noTrialText(sale.no_trial)] : [];
+  if (videos === 'none_yet')
+    return [t('This pass has no videos yet. You can watch once they are published.'), ...aboutTrial];
 
   const caveats = overlaps.map(({ pass_name: name, renews }) =>
     renews
@@ -20,7 +22,13 @@ export function caveatsOf(sale: Sale, price: Price): string[] {
   );
   if (price.insufficient) caveats.push(t('This pass alone does not open the video that you came from.'));
   else if (opensOnlyAPart(sale, price)) caveats.push(t('This plan does not open every lesson of the course.'));
-  return caveats;
+  return [...caveats, ...aboutTrial];
+}
+
+function noTrialText(why: string): string {
+  return why === 'needs_account'
+    ? t('The free trial needs your email address. With a passkey or a wallet, you pay from today.')
+    : t('You have had a trial or a membership before, so you pay from today.');
 }
 
 /** Only the plans of the buyer's video say what they open of its series. */

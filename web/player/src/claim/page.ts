@@ -3,6 +3,7 @@ import { explain as explainForAccount, fieldOf } from '../account/api';
 import { startAccount } from '../account/page';
 import { Problem } from '../api/api';
 import { isTemporary, words } from '../api/errors';
+import { startCancelling } from '../cancel/order';
 import { t, translate, translated } from '../lang';
 import { PasskeyError } from '../passkey/error';
 import { make } from '../ui/dom';
@@ -133,10 +134,13 @@ addEventListener('hashchange', () => location.reload());
 document.querySelectorAll<HTMLImageElement>('img.logo').forEach(showLogo);
 await translated();
 translate(document);
-document.title += ` · ${document.querySelector('.name')?.textContent ?? ''}`;
+const legalTitle = document.querySelector('.legal h1')?.textContent; // the origin has written that page
+document.title = `${legalTitle ?? document.title} · ${document.querySelector('.name')?.textContent ?? ''}`;
 const otherPages: Record<string, () => Promise<void>> = {
   '/recover': startRecovery,
   '/buy': startBuying,
   '/account': startAccount,
+  '/cancel': startCancelling,
+  '/withdraw': startCancelling,
 };
-await (otherPages[location.pathname] ?? startClaim)();
+if (!legalTitle) await (otherPages[location.pathname] ?? startClaim)();

@@ -1,7 +1,9 @@
 // What a buyer sees on coming back from Stripe: what they have paid, and how to watch on another device.
 import { t } from '../lang';
 import { amountText, priceText } from '../pass/money';
+import { dayOf } from '../pass/price';
 import { make } from '../ui/dom';
+import { facts } from '../ui/facts';
 import { icon } from '../ui/icon';
 import { startsText } from '../upcoming/starts';
 
@@ -10,6 +12,8 @@ export interface Payment {
   amount: string;
   every?: 'month' | 'year';
   price?: string;
+  tax_on_top?: boolean;
+  trial_until?: string;
 }
 
 export interface Purchase {
@@ -42,17 +46,15 @@ export function purchaseOf(link: string): Purchase | undefined {
 }
 
 export function sums({ payment, title, startsAt }: Purchase, email = ''): HTMLElement {
-  const { amount, every, price = amount } = payment;
-  const rows = [
+  const { amount, every, price = amount, trial_until: trialEnd } = payment;
+  return facts([
     [t('You bought'), title],
     [t('When'), startsAt && startsText({ publish_at: startsAt })],
     [t('Paid'), every ? amountText(amount) : t('{price}, once', { price: amountText(amount) })],
-    [t('Renews at'), every && priceText({ price, every })],
+    [t('Free until'), trialEnd && dayOf(trialEnd)],
+    [t('Renews at'), every && priceText({ ...payment, price })],
     [t('Your account'), email],
-  ];
-  const row = ([name = '', value]: (string | undefined)[]): HTMLElement[] =>
-    value ? [make('div', {}, make('dt', {}, name), make('dd', {}, make('bdi', {}, value)))] : [];
-  return make('dl', { class: 'sums panel' }, ...rows.flatMap(row));
+  ]);
 }
 
 export function otherDevices(): HTMLElement {

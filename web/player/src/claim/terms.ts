@@ -1,7 +1,7 @@
 // What a buyer reads before paying: the course, its plans, and what comes with the chosen one.
 import type { Plan } from '../api/api';
 import { t } from '../lang';
-import { amountText } from '../pass/money';
+import { chargeText, moneyText, parseAmount } from '../pass/money';
 import { portalChoice } from '../pass/price';
 import { countText } from '../series/list';
 import { planList } from '../shop/planlist';
@@ -40,14 +40,22 @@ function cardPlansOf({ plans = [], prices, contract, pass_name }: Sale): Plan[] 
 }
 
 /** `choose` is called with the id of another price. */
-export function termsOf(sale: Sale, price: Price, choose: (sale: string) => void): HTMLElement[] {
+export function termsOf(sale: Sale, price: Price, isMember: boolean, choose: (sale: string) => void): HTMLElement[] {
   const { course } = sale;
-  const rows = planRows(cardPlansOf(sale), course && { isSeries: course.is_series, count: course.count });
+  const getsTrial = !!sale.email_login && !sale.no_trial && !isMember;
+  const asOffered = <T extends { trial_days?: number }>(plan: T): T => (getsTrial ? plan : { ...plan, trial_days: 0 });
+  const offered = asOffered(price);
+  const today = offered.trial_days ? moneyText(0, parseAmount(price.price).currency) : chargeText(price);
+
+  const rows = planRows(
+    cardPlansOf(sale).map(asOffered),
+    course && { isSeries: course.is_series, count: course.count },
+  );
   const total = make(
     'div',
     { class: 'item total' },
-    make('div', {}, make('b', {}, t('Total today')), make('small', {}, paymentTerms(price))),
-    make('b', {}, amountText(price.price)),
+    make('div', {}, make('b', {}, t('Total today')), make('small', {}, paymentTerms(offered))),
+    make('b', {}, today),
   );
 
   const paysElsewhere = sale.overlaps?.some((o) => o.renews);

@@ -18,8 +18,20 @@ export function amountText(text: string): string {
   return /^[A-Z]{3}$/.test(currency) ? moneyText(value, currency) : text;
 }
 
-export function priceText({ price = '', every }: { price?: string; every?: string | undefined }): string {
-  const amount = { price: amountText(price) };
-  if (!every) return amount.price;
-  return every === 'month' ? t('{price} a month', amount) : t('{price} a year', amount);
+/** What a plan or a membership says about its price by card. */
+interface Priced {
+  price?: string;
+  every?: string | undefined;
+  tax_on_top?: boolean;
+}
+
+/** Such as "€79", or "€79 + tax". */
+export function chargeText({ price = '', tax_on_top: isNet }: Priced): string {
+  return isNet ? t('{price} + tax', { price: amountText(price) }) : amountText(price);
+}
+
+export function priceText(plan: Priced): string {
+  const amount = { price: chargeText(plan) };
+  if (!plan.every) return amount.price;
+  return plan.every === 'month' ? t('{price} a month', amount) : t('{price} a year', amount);
 }

@@ -4,7 +4,7 @@ import { t } from '../lang';
 import { duration } from '../text/duration';
 import type { Choice } from '../ui/choice';
 import { century } from './ending';
-import { amountText } from './money';
+import { chargeText } from './money';
 import { openSales, priceOf, termsText } from './offertexts';
 
 /** The plans of an offer. During a rollout, an older edge may answer, with only a link and sales. */
@@ -27,14 +27,15 @@ export const isEnough = ({ plans }: PlanList, sale: PublicSale): boolean =>
 export const withCaveat = (text: string, list: PlanList, sale: PublicSale): string =>
   isEnough(list, sale) ? text : `${text} · ${t('not enough by itself')}`;
 
-function actionOf({ kind, url = '', words, price: amount = '', every }: Plan): string {
+function actionOf(plan: Plan): string {
+  const { kind, url = '', words, price: amount = '', every } = plan;
   if (kind === 'link') {
     const host = url.split(/[/?#]/)[2] ?? '';
     return words ? `${words} (${host})` : t('Get a pass at {host}', { host });
   }
 
   if (amount.startsWith('0 ')) return t('Get it for free');
-  const price = kind === 'card' ? amountText(amount) : amount;
+  const price = kind === 'card' ? chargeText(plan) : amount;
   const join = every === 'year' ? t('Join for {price} a year', { price }) : t('Join for {price} a month', { price });
   return every ? join : t('Buy for {price}', { price });
 }

@@ -10,6 +10,7 @@ export interface Membership {
   reason?: string;
   price: string;
   every: 'month' | 'year';
+  tax_on_top?: boolean;
   paid_until: string;
   portal_url?: string;
   invoice_url?: string;

@@ -2,7 +2,7 @@
 // customer goes on watching. Pure: no DOM, no network.
 import type { Plan } from '../api/api';
 import { t } from '../lang';
-import { amountText, priceText } from '../pass/money';
+import { chargeText, priceText } from '../pass/money';
 import { planURL, plansOf } from '../pass/plans';
 import { canBeMended, membershipText, portalChoice } from '../pass/price';
 import { isOnChain } from '../shop/bycard';
@@ -45,9 +45,10 @@ export function buyChoice(visit: Visit, promotion: Promotion, plan: Plan): Choic
 }
 
 function cardLabel(visit: Visit, plan: Plan): string {
-  const price = amountText(plan.price ?? '');
+  const price = chargeText(plan);
   const isFormer = ownPass(visit)?.contract.toLowerCase() === plan.pass?.toLowerCase();
   if (plan.every && isFormer) return t('Rejoin for {price}', { price: priceText(plan) });
+  if (plan.trial_days) return t('Try it free for {n} days', { n: plan.trial_days });
   if (plan.every === 'year') return t('Join for {price} a year', { price });
   if (plan.every) return t('Join for {price} a month', { price });
 

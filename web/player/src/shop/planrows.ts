@@ -5,6 +5,7 @@ import { century } from '../pass/ending';
 import { amountText, moneyText, parseAmount, priceText } from '../pass/money';
 import { planWords } from '../pass/plans';
 import { duration } from '../text/duration';
+import { together } from '../text/words';
 import { isOnChain } from './bycard';
 import { dotted } from './texts';
 
@@ -18,7 +19,7 @@ export interface PlanRow {
   plan: Plan;
   group: 'once' | 'member' | 'wallet' | 'elsewhere';
   name: string;
-  /** What it saves. */
+  /** Its trial, and what it saves. */
   tag: string;
   detail: string;
   amount: string;
@@ -44,8 +45,10 @@ function rowOf(plan: Plan, all: Plan[], goods: Goods | undefined): PlanRow {
   const name = plan.words || (byCard && ownName(plan, all, goods)) || plan.pass_name || t('Pass');
   const detail = dotted(reach(plan, goods), validity(plan));
   if (price.startsWith('0 ')) return { ...row, group: 'wallet', name, detail, amount: t('Free') };
-  return { ...row, group: isOnChain(plan) ? 'wallet' : 'once', name, detail, amount, per: t('once') };
+  return { ...row, group: isOnChain(plan) ? 'wallet' : 'once', name, detail, amount, per: withTax(plan, t('once')) };
 }
+
+const withTax = (plan: Plan, per: string): string => (plan.tax_on_top ? t('{per}, plus tax', { per }) : per);
 
 const opensAll = (plan: Plan, goods: Goods): boolean => (goods.isSeries ? !!plan.opens_series : plan.sufficient);
 
@@ -86,10 +89,10 @@ function membership(plan: Plan, all: Plan[], goods: Goods | undefined): Omit<Pla
   return {
     group: 'member',
     name,
-    tag: isYearly ? saving(plan, all) : '',
+    tag: dotted(plan.trial_days ? t('{n} days free', { n: plan.trial_days }) : '', isYearly && saving(plan, all)),
     detail: dotted(reach(plan, goods), terms),
     amount: amountText(plan.price ?? ''),
-    per: isYearly ? t('a year') : t('a month'),
+    per: withTax(plan, isYearly ? t('a year') : t('a month')),
   };
 }
 
@@ -106,10 +109,18 @@ function saving(yearly: Plan, all: Plan[]): string {
   return saved > 0 ? t('Save {amount}', { amount: moneyText(saved, currency) }) : '';
 }
 
+type Terms = Pick<Plan, 'price' | 'every' | 'lasts_seconds' | 'trial_days' | 'tax' | 'tax_on_top'>;
+
 /** What a buyer must read about paying, beside the button. */
-export function paymentTerms(plan: Pick<Plan, 'price' | 'every' | 'lasts_seconds'>): string {
-  const lasts = plan.lasts_seconds;
-  if (plan.every) return t('Renews at {price} until you cancel.', { price: priceText(plan) });
+export function paymentTerms(plan: Terms): string {
+  return together(schedule(plan), plan.tax && !plan.tax_on_top ? t('Tax included.') : '');
+}
+
+function schedule(plan: Terms): string {
+  const { lasts_seconds: lasts, trial_days: n } = plan;
+  const price = priceText(plan);
+  if (n) return t('Your first trial is free for {n} days. Then it is {price} until you cancel.', { n, price });
+  if (plan.every) return t('Renews at {price} until you cancel.', { price });
   return lasts && lasts < century
     ? t('One payment, valid for {time}.', { time: duration(lasts) })
     : t('One payment. It does not expire.');

@@ -1,7 +1,7 @@
 // How the storefront speaks of a course and its prices. Pure: no DOM, no network.
 import type { Offer, Plan } from '../api/api';
 import { spoken, t } from '../lang';
-import { amountText, parseAmount, priceText } from '../pass/money';
+import { chargeText, parseAmount, priceText } from '../pass/money';
 import { cardPlans } from './bycard';
 
 /** Such as "3 hr 6 min" or "24 min". Empty if the length is not known. */
@@ -43,7 +43,7 @@ export function firstPlan(offer: Offer | undefined): Plan | undefined {
 /** Such as "€79 once, or €9.50 a month as a member." Empty without a price by card. */
 export function priceLine(offer: Offer | undefined): string {
   const { once, member } = entryPlans(offer);
-  const price = amountText(once?.price ?? '');
+  const price = chargeText(once ?? {});
   if (once && member) return t('{price} once, or {member} as a member.', { price, member: priceText(member) });
   if (member) return t('{price}. Cancel at any time.', { price: priceText(member) });
   return once ? t('{price}, paid once.', { price }) : '';

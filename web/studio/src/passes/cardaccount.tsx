@@ -8,6 +8,7 @@ import { useMay } from '../signin/who';
 import { ConfirmButton, Fault } from '../ui/bits';
 import { secretInput } from '../ui/secret';
 import { useAct } from '../use';
+import { CardOptions } from './cardoptions';
 import { submit } from './parts';
 import type { Schemas } from './pass';
 
@@ -18,7 +19,8 @@ interface Props {
   changed: () => void;
 }
 
-export function CardAccount({ cards, changed }: Props): JSX.Element {
+/** `reload` reads the cards again, and closes no form. */
+export function CardAccount({ cards, changed, reload }: Props & { reload: () => void }): JSX.Element {
   const [editing, setEditing] = useState(false);
   const may = useMay('people:write');
   const act = useAct();
@@ -60,6 +62,7 @@ export function CardAccount({ cards, changed }: Props): JSX.Element {
         </p>
       )}
       {problem && <p class="note stop pass-warning">{sentence(problem)}</p>}
+      <CardOptions cards={cards} changed={reload} />
       {may && (
         <div class="buttons">
           <button type="button" class="plain flush" onClick={() => setEditing(true)}>

@@ -61,6 +61,8 @@ function stateOf({ state, membership: m }: Order): [RingState, string] {
   return [ring, goesOn ? (reasonText(m) ?? text) : text];
 }
 
+const withoutLinks = (markdown: string): string => markdown.replace(/\[([^\]]*)\]\([^)]*\)/g, '$1');
+
 /** Who has placed an order, which only its link knows. */
 function Buyer({ order: o }: { order: Order }): JSX.Element | null {
   const path = o.token_id ? `/v1/passes/${o.contract}/claim_links?q=${o.token_id}` : null;
@@ -90,6 +92,9 @@ function Line({ order: o, changed, namesBuyer }: LineProps): JSX.Element {
   const notes = [
     day(o.created_at),
     o.refunded && o.state !== 'refunded' && t('{amount} refunded', { amount: amountText(o.refunded) }),
+    o.had_trial && t('Began with a trial'),
+    o.cancelled_at && t('Cancelled on {day}', { day: day(o.cancelled_at) }),
+    o.withdrawn_at && t('Withdrawn on {day}', { day: day(o.withdrawn_at) }),
     o.test && t('Test'),
   ];
   return (
@@ -133,6 +138,7 @@ function Line({ order: o, changed, namesBuyer }: LineProps): JSX.Element {
         )}
       </div>
       <p class="note pass-warning">{[o.id, o.stripe_payment].filter(Boolean).join(' · ')}</p>
+      {o.consent && <p class="note pass-warning">{t('Accepted: “{text}”', { text: withoutLinks(o.consent) })}</p>}
       {o.detail && <p class="note">{sentence(o.detail)}</p>}
       <Fault error={act.error} />
     </li>

@@ -42,7 +42,7 @@ export function CardSales({ pass }: { pass: Pass }): JSX.Element {
           </button>
         )}
       </div>
-      {cards.data && <CardAccount cards={cards.data} changed={reload} />}
+      {cards.data && <CardAccount cards={cards.data} changed={reload} reload={cards.reload} />}
       {selling && <SellByCard pass={pass} currency={cards.data?.account?.currency ?? 'USD'} close={reload} />}
       {list.data && sales.length > 0 && <Figures of={list.data} />}
       {list.data?.members && <Renewals contract={pass.contract} members={list.data.members} changed={list.reload} />}
@@ -136,9 +136,11 @@ function Line({
   const notes = [
     t('{sold} sold', { sold: s.sold }),
     s.lasts_seconds && termText(s.lasts_seconds),
-    s.tax && t('Stripe Tax'),
+    s.trial_days && t('{n} days free', { n: s.trial_days }),
+    s.tax && (s.tax_on_top ? t('Tax on top') : t('Stripe Tax')),
     s.no_resale && t('No resale'),
     s.promotion_codes && t('Promotion codes'),
+    s.stripe_product && t('Product {id} at Stripe', { id: s.stripe_product }),
   ];
   return (
     <li class="pass-line" aria-busy={act.busy}>
@@ -146,7 +148,7 @@ function Line({
         <p>
           <b>{priceText(s)}</b>
         </p>
-        <p class="note">{notes.filter(Boolean).join(' · ')}</p>
+        <p class="note pass-warning">{notes.filter(Boolean).join(' · ')}</p>
       </div>
       <p>
         <Ring is={s.ended_at || isPaused ? 'no' : 'in'} /> {s.ended_at ? t('Ended') : whileOpen}

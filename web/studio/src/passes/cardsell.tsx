@@ -12,6 +12,8 @@ import { span } from './validity';
 
 type Plan = 'once' | 'forever' | 'month' | 'year';
 
+const noOptions = { no_resale: false, tax: false, tax_on_top: false, promotion_codes: false, pass_codes: false };
+
 interface Props {
   pass: Pass;
   /** That of the Stripe account. */
@@ -24,16 +26,21 @@ export function SellByCard({ pass, currency: usual, close }: Props): JSX.Element
   const [amount, setAmount] = useState('');
   const [currency, setCurrency] = useState(usual);
   const [plan, setPlan] = useState<Plan>('once');
-  const [options, setOptions] = useState({ no_resale: false, tax: false, promotion_codes: false });
+  const [options, setOptions] = useState(noOptions);
+  const [trial, setTrial] = useState('');
+  const isMembership = plan === 'month' || plan === 'year';
   const link = useLoad<{ url?: string }>(pathOf(pass, '/offer')).data?.url;
   const act = useAct();
   const start = async (): Promise<void> => {
-    const period =
-      plan === 'month' || plan === 'year' ? { every: plan } : { lasts_seconds: plan === 'forever' ? century : 0 };
+    const period = isMembership
+      ? { every: plan, trial_days: Number(trial) }
+      : { lasts_seconds: plan === 'forever' ? century : 0 };
     await call('POST', `/v1/passes/${pass.contract}/card_sales`, {
       price: `${amount} ${currency}`,
       ...period,
       ...options,
+      tax_on_top: options.tax && options.tax_on_top,
+      pass_codes: options.promotion_codes && options.pass_codes,
     });
     close();
   };
@@ -71,10 +78,22 @@ export function SellByCard({ pass, currency: usual, close }: Props): JSX.Element
       ) : (
         <p class="note">{t('It is paid once. For a membership, create a pass that expires.')}</p>
       )}
+      {isMembership && (
+        <Field
+          label={t('Free days')}
+          value={trial}
+          set={setTrial}
+          max={365}
+          note={t('Each customer gets one trial, and enters a card for it. Leave it empty for none.')}
+        />
+      )}
       <div>
         {option('no_resale', t('No resale: keep it on passkeys, so that a refund or a dispute always ends it'))}
         {option('tax', t('Let Stripe Tax work out the tax that the price includes'))}
+        {options.tax && option('tax_on_top', t('Add the tax on top of the price instead'))}
         {option('promotion_codes', t('Accept the promotion codes of my Stripe account'))}
+        {options.promotion_codes &&
+          option('pass_codes', t('Make this pass a product at Stripe, so that a code can be limited to it'))}
       </div>
       {link && !link.includes('/buy?sale=') && (
         <p class="note pass-warning">{t('This replaces the link to {link}.', { link })}</p>

@@ -34,6 +34,7 @@ type Choice = [id: string, types: string[], label: () => string];
 
 const passChanges = ['pass.claimed', 'pass.moved', 'pass.taken_back', 'pass.kept'];
 const orderChanges = ['order.paid', 'order.renewed', 'order.refunded', 'order.disputed', 'order.unfulfilled'];
+const cancellations = ['order.cancelled', 'order.withdrawn', 'order.resumed'];
 
 /** Which events a message is about. */
 const choices: Choice[] = [
@@ -41,6 +42,7 @@ const choices: Choice[] = [
   ['shows', ['live.started', 'live.interrupted', 'live.ended'], () => t('When a show starts, is interrupted or ends')],
   ['passes', [...passChanges, 'pass.failed'], () => t('When a pass is claimed, moved or taken back, or has a problem')],
   ['orders', orderChanges, () => t('When an order by card is paid, renewed, refunded or disputed, or gets no pass')],
+  ['cancellations', cancellations, () => t('When a customer cancels or withdraws, or undoes that')],
   ['videos', ['video.ready', 'video.published', 'video.errored'], () => t('When a video is ready, published, or cannot be shown')],
   ['checks', ['check.failing', 'check.recovered'], () => t('When a check of the site fails, or recovers')],
   ['all', [], () => t('Everything that happens')],

@@ -24,7 +24,7 @@ export function CardsStep(): JSX.Element {
   return (
     <Row name="cards" title={t('Cards')} action={action}>
       {cards.account ? (
-        <CardAccount cards={cards} changed={() => refresh()} />
+        <CardAccount cards={cards} changed={() => refresh()} reload={() => refresh()} />
       ) : (
         <p>
           {t('Buyers pay into your own Stripe account. Each gets a pass, which is an NFT, so')}{' '}

@@ -1,7 +1,7 @@
 // The brand on the pages that customers see. Each field saves itself.
 import '../css/site.css';
 import type { ComponentChildren, JSX } from 'preact';
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { showLogo } from '../../../player/src/ui/logo';
 import { call } from '../api';
 import { t } from '../lang';
@@ -16,7 +16,8 @@ import { useLoad } from '../use';
 import { fitLogo } from './logo';
 
 type Site = Schemas['Site'];
-type Text = 'name' | 'about' | 'accent' | 'contact' | 'terms_url';
+type LegalPage = 'terms' | 'privacy' | 'legal_notice';
+type Text = 'name' | 'about' | 'accent' | 'contact' | `${LegalPage}_url` | `${LegalPage}_text`;
 
 const usualAccent = '#f2b84b';
 
@@ -37,7 +38,10 @@ function Brand({ site, changed }: { site: Site; changed: (site: Site) => void })
   const about = useText('about');
   const accent = useText('accent');
   const contact = useText('contact');
-  const terms = useText('terms_url');
+  const useLegal = (page: LegalPage): Legal => ({ link: useText(`${page}_url`), text: useText(`${page}_text`) });
+  const terms = useLegal('terms');
+  const privacy = useLegal('privacy');
+  const legalNotice = useLegal('legal_notice');
   const sharp = useAutosave(site.sharp_thumbnails ?? false, (sharp_thumbnails) =>
     changes.store(() => call<Site>('PATCH', '/v1/site', { sharp_thumbnails }).then(changed)),
   );
@@ -76,9 +80,9 @@ function Brand({ site, changed }: { site: Site; changed: (site: Site) => void })
           <Field id="contact" label={t('Contact')} draft={contact} note={t('An email address or a web page.')}>
             <input id="contact" inputMode="email" spellcheck={false} {...field(contact)} />
           </Field>
-          <Field id="terms" label={t('Terms')} draft={terms} note={t('The address of a page with your terms.')}>
-            <input id="terms" inputMode="url" spellcheck={false} {...field(terms)} />
-          </Field>
+          <LegalField id="terms" label={t('Terms')} {...terms} />
+          <LegalField id="privacy" label={t('Privacy policy')} {...privacy} />
+          <LegalField id="legal-notice" label={t('Legal notice')} {...legalNotice} />
           <SharpThumbnails draft={sharp} />
         </div>
         <aside class="stack">
@@ -138,6 +142,32 @@ function Field({ id, label, note, draft, children }: FieldProps): JSX.Element {
       {children}
       {note && <p class="note">{note}</p>}
       <NotSaved draft={draft} />
+    </div>
+  );
+}
+
+/** A page of the footer: a link, or a text that the site shows itself. */
+interface Legal {
+  link: Draft<string>;
+  text: Draft<string>;
+}
+
+function LegalField({ id, label, link, text }: Legal & { id: string; label: string }): JSX.Element {
+  const [startsOpen] = useState(text.value !== '');
+  const about = link.value
+    ? t('Customers see the link above instead, until you remove it.')
+    : t('Plain text. A line that begins with # is a heading.');
+  return (
+    <div>
+      <Field id={id} label={label} draft={link} note={t('The address of a page, for the footer.')}>
+        <input id={id} inputMode="url" spellcheck={false} {...field(link)} />
+      </Field>
+      <details open={startsOpen}>
+        <summary>{t('Or enter the text')}</summary>
+        <Field id={`${id}-text`} label={t('Text for “{page}”', { page: label })} draft={text} note={about}>
+          <textarea id={`${id}-text`} dir="auto" rows={8} {...field(text)} />
+        </Field>
+      </details>
     </div>
   );
 }

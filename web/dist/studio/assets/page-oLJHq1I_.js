@@ -1,0 +1,1 @@
+export{t as CustomerPage}from"./page-Dwn6V0Xe.js";

@@ -1,1 +1,0 @@
-import{bn as e}from"./frame-D1LUt65i.js";var t=t=>/^[a-z]+ /.test(t)?e(t):t;export{t};
