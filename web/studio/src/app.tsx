@@ -26,6 +26,8 @@ addEventListener('hashchange', () => codeInAddress() && location.reload());
 const VideoPage = lazy('video', async () => (await import('./video/page')).VideoPage);
 const NewShow = lazy('show', async () => (await import('./live/create')).NewShow);
 const SeriesPage = lazy('series', async () => (await import('./series/page')).SeriesPage);
+const Courses = lazy('courses', async () => (await import('./course/list')).Courses);
+const CoursePage = lazy('course', async () => (await import('./course/page')).CoursePage);
 const PassList = lazy('passes', async () => (await import('./passes/list')).PassList);
 const PassPage = lazy('pass', async () => (await import('./passes/page')).PassPage);
 const Customers = lazy('customers', async () => (await import('./customers/list')).Customers);
@@ -93,6 +95,7 @@ function Inside({ me }: { me: Me }): JSX.Element {
     main.current?.focus({ preventScroll: true }); // so that a screen reader begins to read here
   }, [route]);
   const nav: NavItem[] = [
+    { name: t('Courses'), page: 'courses', scope: 'courses:unfinished' },
     { name: t('Videos'), page: 'videos', scope: 'videos:read' },
     { name: t('Passes'), page: 'passes', scope: 'videos:read' },
     { name: t('Customers'), page: 'customers', scope: 'sessions:read' },
@@ -104,7 +107,7 @@ function Inside({ me }: { me: Me }): JSX.Element {
     { name: t('Status'), page: 'status', scope: 'videos:read', seldom: true },
     { name: t('Setup'), page: 'setup', scope: 'videos:read', seldom: true, ownersOnly: true },
   ];
-  const at = { video: 'videos', new: 'videos', series: 'videos', live: 'activity', pass: 'passes', customer: 'customers' }[first] ?? first;
+  const at = { course: 'courses', video: 'videos', new: 'videos', series: 'videos', live: 'activity', pass: 'passes', customer: 'customers' }[first] ?? first;
   const allowed = nav.filter((p) => allows(me, p.scope) && (!p.ownersOnly || isOwner(me)));
   const tucked = allowed.length > mostInBar ? allowed.filter((p) => p.seldom) : [];
   const link = (p: NavItem): JSX.Element => (
@@ -138,6 +141,10 @@ function page(me: Me, first: string, id: string, part: string): ComponentChildre
       return <NewShow key={id} after={id} />;
     case 'series':
       return <SeriesPage key={id} id={id} part={part} />;
+    case 'courses':
+      return <Courses />;
+    case 'course':
+      return <CoursePage id={id} part={part} />;
     case 'passes':
       return <PassList />;
     case 'pass':
