@@ -79,7 +79,7 @@ func (h *history) claimBoughtLink() (string, error) {
 func (h *history) buyWithAccount() (string, error) {
 	her, plan := oneOf(h, h.accounts...), oneOf(h, h.plans...)
 	proof, isClear := h.membershipOf(her)
-	if !isClear {
+	if !isClear || h.dependsOnLuck(her) {
 		return "", errNotNow
 	}
 
@@ -110,6 +110,15 @@ func (h *history) buyWithAccount() (string, error) {
 	return about, nil
 }
 
+// dependsOnLuck reports whether both answers to her checkout are right. After a restore, a pass has the address of
+// whichever of its orders is read first.
+func (h *history) dependsOnLuck(her passes.Recipient) bool {
+	return h.rules["restore"] > 0 && slices.ContainsFunc(h.orders, func(o *ledgerOrder) bool {
+		hasOther := slices.ContainsFunc(o.pass.orders, func(other *ledgerOrder) bool { return other.email != her.Email })
+		return o.email == her.Email && hasOther && o.pass.holder != her.Wallet
+	})
+}
+
 // membershipOf returns the account's own membership that covers it longest, or nil. It is unclear if two cover as long.
 func (h *history) membershipOf(her passes.Recipient) (best *ledgerPass, isClear bool) {
 	var longest time.Time
@@ -133,7 +142,6 @@ func (h *history) membershipOf(her passes.Recipient) (best *ledgerPass, isClear 
 func (h *history) checkAccountRefusal(her passes.Recipient, plan modelPlan, proof *ledgerPass, refusal error) {
 	mayRefuse := h.supply > 0
 	for _, p := range h.tokens {
-		// After a restore, a pass has the address of whichever of its orders is read first.
 		mayBeHers := slices.ContainsFunc(p.orders, func(o *ledgerOrder) bool { return o.email == her.Email })
 		mayBeAnothers := slices.ContainsFunc(p.orders, func(o *ledgerOrder) bool { return o.email != her.Email })
 		isElsewhere := p.holder != her.Wallet

@@ -138,7 +138,8 @@ func (h *history) undoFromEmail(o *ledgerOrder) error {
 	if !o.isRunning() || o.isReversed() || o.pass.fate != fateHeld || isReplaced || !o.isAddressKnown() || o.isOverdue() {
 		return errNotNow
 	}
-	if o.stripe.Schedule != "" && !o.stripe.Released { // the owner has taken it over
+	isTakenOver := o.stripe.Schedule != "" && !o.stripe.Released
+	if isTakenOver || o.stripe.Status == "paused" { // only the owner can resume these, at Stripe
 		return errNotNow
 	}
 

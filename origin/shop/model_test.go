@@ -80,8 +80,8 @@ func TestModel(t *testing.T) {
 			}()
 
 			h := runHistory(t, seed, 1)
-			if seed%10 == 0 && !slices.Equal(h.access, runHistory(t, seed, 2).access) {
-				t.Errorf("seed %d breaks %s\n%s", seed, repeatable, strings.Join(h.log, "\n"))
+			if seed%10 == 0 {
+				h.compareWith(t, runHistory(t, seed, 2))
 			}
 
 			mu.Lock()
@@ -90,6 +90,13 @@ func TestModel(t *testing.T) {
 				seenIn[rule]++
 			}
 		})
+	}
+}
+
+// compareWith takes a history with the same actions, and other luck.
+func (h *history) compareWith(t *testing.T, other *history) {
+	if !slices.Equal(h.access, other.access) {
+		t.Errorf("seed %d breaks %s\n%s\n\nand with other luck:\n%s", h.seed, repeatable, strings.Join(h.log, "\n"), strings.Join(other.log, "\n"))
 	}
 }
 

@@ -37,12 +37,25 @@ func Of(amount int64, code string) Value { return Value{amount, strings.ToUpper(
 // String leaves out the cents if there are none.
 func (m Value) String() string {
 	switch {
+	case m.Amount < 0:
+		return "-" + Value{-m.Amount, m.Currency}.String()
 	case hasNoCents(m.Currency):
 		return fmt.Sprintf("%d %s", m.Amount, m.Currency)
 	case m.Amount%100 == 0:
 		return fmt.Sprintf("%d %s", m.Amount/100, m.Currency)
 	}
 	return fmt.Sprintf("%d.%02d %s", m.Amount/100, m.Amount%100, m.Currency)
+}
+
+// Decimal is the number alone, for spreadsheets. It has two decimals if the currency has cents.
+func (m Value) Decimal() string {
+	switch {
+	case m.Amount < 0:
+		return "-" + Value{-m.Amount, m.Currency}.Decimal()
+	case hasNoCents(m.Currency):
+		return strconv.FormatInt(m.Amount, 10)
+	}
+	return fmt.Sprintf("%d.%02d", m.Amount/100, m.Amount%100)
 }
 
 // Part returns an amount of the same currency; zero for nothing.
@@ -58,7 +71,11 @@ func (m Value) MarshalText() ([]byte, error) { return []byte(m.String()), nil }
 
 // UnmarshalText implements encoding.TextUnmarshaler. Unlike ParsePrice, it takes any amount.
 func (m *Value) UnmarshalText(text []byte) (err error) {
-	*m, err = parseMoney(string(text))
+	unsigned, isNegative := strings.CutPrefix(string(text), "-")
+	*m, err = parseMoney(unsigned)
+	if isNegative {
+		m.Amount = -m.Amount
+	}
 	return err
 }
 
