@@ -139,7 +139,7 @@ Results go to stdout, logs to stderr. Exit codes: 0 done, 1 failed, 2 wrong usag
 	api.Register(root)
 	root.AddCommand(studioCmd(d, api), memberCmd(d, api), keyCmd(d, api), grantCmd(d, api), videoCmd(d, api), captionsCmd(d, api), seriesCmd(d, api), gateCmd(d, api), sessionCmd(d, api), chainCmd(d, api),
 		clusterCmd(d, api), dnsCmd(d, api), contractCmd(d, api), tokenCmd(d, api), shop.PassesCmd(api),
-		liveCmd(d, api), siteCmd(d, api), shop.CustomerCmd(api), shop.CardsCmd(api), status.Cmd(api), status.AlertsCmd(api),
+		liveCmd(d, api), siteCmd(d, api), shop.CustomerCmd(api), shop.CardsCmd(api), shop.EarningsCmd(api), status.Cmd(api), status.AlertsCmd(api),
 		analyticsCmd(d, api), eventCmd(d, api), webhookCmd(d, api), viewerCmd(d, api), ifBuilt(d.Backups != nil, backupCmd(d, api)), ifBuilt(d.Migrations != nil, migrateCmd(d, api)),
 		ifBuilt(d.Storage != nil, storageCmd(d, api)))
 	for _, c := range root.Commands() {

@@ -151,6 +151,8 @@ var sameCalls = []struct{ rpc, route, body, message string }{
 	{"CardService.DismissCardOrder", "POST /v1/card_orders/none:dismiss", ``, `{"order":"none"}`},
 	{"CardService.SettleCardOrder", "POST /v1/card_orders/none:settle", ``, `{"order":"none"}`},
 	{"CardService.DisconnectCards", "DELETE /v1/cards?force=true", ``, `{"force":true}`},
+	{"EarningsService.GetEarnings", "GET /v1/earnings?to=2026-12", ``, `{"to":"2026-12"}`},
+	{"EarningsService.ExportEarnings", "GET /v1/earnings:export?by=payment", ``, `{"by":"payment"}`},
 	{"CustomerService.ListCustomers", "GET /v1/customers?order=end", ``, `{"order":"end"}`},
 	{"CustomerService.GetCustomer", "GET /v1/customers/" + ada, ``, `{"customer":"` + ada + `"}`},
 	{"CustomerService.SignOutCustomer", "POST /v1/customers/" + ada + ":signOut", ``, `{"customer":"` + ada + `"}`},

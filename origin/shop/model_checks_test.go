@@ -23,6 +23,7 @@ const (
 	oneTrial         = "invariant 10 (each account gets one trial, and nobody else gets any)"
 	oneNotice        = "invariant 11 (a member gets one notice a year)"
 	noticedEnd       = "invariant 12 (a cancellation from the form is told to the member, who can undo it)"
+	exactEarnings    = "invariant 13 (each month's earnings equal Stripe's ledger, to the cent)"
 )
 
 const (
@@ -65,6 +66,9 @@ func (h *history) check() {
 		}
 	}
 	h.checkSupply()
+	if got, unread := h.months(); !maps.Equal(got, h.stripe.Ledger()) || unread > 0 {
+		h.fail(exactEarnings, "the shop has, with %d orders unread,\n%v\nand Stripe has\n%v", unread, got, h.stripe.Ledger())
+	}
 }
 
 // checkDelivery learns the token of a new order, which is the one thing that the ledger takes from the shop.

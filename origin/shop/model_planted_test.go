@@ -30,6 +30,8 @@ func TestPlantedFaultsAreCaught(t *testing.T) {
 			"cards/trials.go", "if slices.ContainsFunc(earlier, counts) {", "if slices.ContainsFunc(earlier[:0], counts) {", oneTrial},
 		"a notice is a month late": {
 			"cards/notices.go", "yearlyLead = 30 * 24 * time.Hour", "yearlyLead = time.Hour", oneNotice},
+		"a failed refund counts": {
+			"cards/earnings/charges.go", "if r.IsSent() {", "if r.Amount > 0 {", exactEarnings},
 	} {
 		t.Run(name, func(t *testing.T) {
 			overlay := f.overlay(t) // even without -plant, this checks that the fault still fits the code

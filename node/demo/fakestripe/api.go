@@ -270,6 +270,6 @@ func (s *Server) listDisputes(_ string, form url.Values) (object, error) {
 		if p.Dispute == "" || !matches(form, "payment_intent", p.ID) {
 			return nil
 		}
-		return disputeObject(p)
+		return s.disputeObject(p)
 	})
 }

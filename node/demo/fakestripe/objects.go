@@ -88,7 +88,7 @@ func (s *Server) intentObject(id string, expand expansions) object {
 func (s *Server) chargeObject(p *Payment, expand expansions) object {
 	out := object{"id": "ch" + p.ID[2:], "object": "charge", "created": p.Created.Unix(), "payment_intent": p.ID, "amount": p.Amount,
 		"amount_refunded": p.Refunded, "refunded": p.Refunded == p.Amount, "disputed": p.Dispute != "",
-		"receipt_url": s.cfg.URL + "/receipt/" + p.ID}
+		"status": "succeeded", "currency": s.sessionAt(p.Session).Currency, "receipt_url": s.cfg.URL + "/receipt/" + p.ID}
 	if expand.has("refunds") {
 		out["refunds"], _ = page(p.Refunds, nil, func(r Refund) object { return refundObject(p, r) }) // cannot fail
 	}
@@ -99,8 +99,8 @@ func refundObject(p *Payment, r Refund) object {
 	return object{"id": r.ID, "object": "refund", "created": r.Created.Unix(), "payment_intent": p.ID, "amount": r.Amount, "status": r.Status}
 }
 
-func disputeObject(p *Payment) object {
+func (s *Server) disputeObject(p *Payment) object {
 	return object{"id": "du" + p.ID[2:], "object": "dispute", "created": cmp.Or(p.DisputedAt, p.Created).Unix(),
-		"payment_intent": p.ID, "amount": p.Amount, "status": p.Dispute,
+		"payment_intent": p.ID, "amount": p.Amount, "currency": s.sessionAt(p.Session).Currency, "status": p.Dispute,
 		"payment_method_details": object{"type": "card", "card": object{"case_type": cmp.Or(p.Case, "chargeback")}}}
 }

@@ -88,7 +88,7 @@ func (s *Server) dispute(id, status, caseType string) error {
 		}
 
 		p.Dispute, p.Case = status, caseType
-		s.emit(kind, disputeObject(p))
+		s.emit(kind, s.disputeObject(p))
 		return nil
 	})
 }

@@ -2,6 +2,7 @@ package fakestripe
 
 import (
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -44,4 +45,33 @@ func (s *Server) Billed(ref string) (status string, paidUntil time.Time) {
 		}
 	}
 	return all.Status, paidUntil
+}
+
+// Month is the money that has moved in one month and currency, in its smallest unit.
+type Month struct{ Paid, Refunded, Disputed int64 }
+
+// Ledger sums up the whole account, under keys such as "2026-12 EUR". Failed refunds and won disputes are left out.
+func (s *Server) Ledger() map[string]Month {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+
+	out := map[string]Month{}
+	for _, p := range s.Payments {
+		currency := strings.ToUpper(s.sessionAt(p.Session).Currency)
+		book := func(at time.Time, add Month) {
+			key := at.UTC().Format("2006-01 ") + currency
+			out[key] = Month{out[key].Paid + add.Paid, out[key].Refunded + add.Refunded, out[key].Disputed + add.Disputed}
+		}
+
+		book(p.Created, Month{Paid: p.Amount})
+		for _, r := range p.Refunds {
+			if r.Status == "succeeded" {
+				book(r.Created, Month{Refunded: r.Amount})
+			}
+		}
+		if p.IsChargedBack() {
+			book(p.DisputedAt, Month{Disputed: p.Amount})
+		}
+	}
+	return out
 }

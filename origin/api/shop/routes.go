@@ -145,6 +145,9 @@ func (s *Handlers) AccountRoutes() []rest.Route {
 			Action: "cardOrder.stopRenewing"},
 		{Pattern: "POST /v1/card_orders/{order}:dismiss", Scope: account.PeopleWrite, Handle: s.changeCardOrder((*cards.Service).Dismiss),
 			Action: "cardOrder.dismiss"},
+		// cards_earnings.go
+		{Pattern: "GET /v1/earnings", Scope: account.SessionsRead, Handle: s.getEarnings},
+		{Pattern: "GET /v1/earnings:export", Scope: account.SessionsRead, Handle: s.exportEarnings},
 		// cards_renewals.go
 		{Pattern: "POST /v1/passes/{contract}:stopRenewals", Scope: account.PeopleWrite, Handle: s.ownCollection(s.stopRenewals),
 			Action: "passes.stopRenewals"},

@@ -211,6 +211,9 @@ func (s *Service) load(key string, value []byte) (err error) {
 		if !o.HasFacts {
 			o.inferFacts()
 		}
+		if !o.HasEntries {
+			o.Entries = o.inferEntries()
+		}
 		s.keep(o)
 		if o.State == Unpaid && o.PassOrder == o.ID {
 			s.cfg.Passes.Checkouts.RestoreHold(o.Contract, o.ID)

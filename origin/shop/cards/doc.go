@@ -10,5 +10,7 @@
 //
 // Customers cancel and withdraw on the site's own pages (cancel.go), and get notices before some payments (notices.go).
 //
+// Each order also keeps its payments, refunds and disputes, which package earnings sums up.
+//
 // Minting, renewing and burning are left to origin/shop/passes, and so are the buyer's name, address and wallet.
 package cards

@@ -36,21 +36,27 @@ func (s *Service) Describe(sale Sale) SaleFigures {
 	return SaleFigures{Sale: sale, URL: s.URL(sale), Product: sale.product()}
 }
 
-// Members counts memberships.
+// Members are those of one collection.
 type Members struct {
+	MemberCounts
+	Renewals
+}
+
+// MemberCounts counts memberships.
+type MemberCounts struct {
 	Count         int        `json:"count"`    // whose paid period has not ended
 	PastDue       int        `json:"past_due"` // whose last payment has failed
 	New           int        `json:"new"`
 	Cancellations int        `json:"cancellations"`
 	MonthlyIncome money.Sums `json:"monthly_income"`
-	Renewals
 }
 
 // Figures sums up the orders of a collection. With a live key, it leaves out those that were paid with test cards.
 func (s *Service) Figures(contract model.Address) Figures {
 	a, _ := s.connected() // without an account, all orders count
 	now := s.now()
-	out, sold, members := Figures{Sales: []SaleFigures{}, Income: money.Sums{}}, map[string]int{}, Members{MonthlyIncome: money.Sums{}}
+	out, sold := Figures{Sales: []SaleFigures{}, Income: money.Sums{}}, map[string]int{}
+	members := Members{MemberCounts: MemberCounts{MonthlyIncome: money.Sums{}}}
 	counts := func(o order) bool { return o.Contract == contract && o.State != Unpaid && (!o.Test || !a.Live) }
 	for _, o := range s.selectOrders(counts) {
 		if !o.isReversed() {
@@ -89,7 +95,7 @@ func (s *Service) whyNotSelling(contract model.Address) (problem string) {
 	return problem
 }
 
-func (m *Members) add(o order, standing *model.Membership, now time.Time) {
+func (m *MemberCounts) add(o order, standing *model.Membership, now time.Time) {
 	// Stripe charges about an hour after a period has ended, so an active member counts in between.
 	isActive := standing.State == model.MembershipActive && !o.isReversed()
 	hasTime := o.facts().CoversUntil(now).Add(-entitlement.Grace).After(now)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/shop/cards/earnings"
 	"github.com/streamgate/streamgate/origin/shop/cards/entitlement"
 )
 
@@ -60,6 +61,11 @@ type order struct {
 	FailedRefunds int                 `json:"failed_refunds,omitempty"`
 	// FailedPart describes a failed refund that Refund would not repeat: a partial one, or that of an earlier payment.
 	FailedPart string `json:"failed_part,omitempty"`
+
+	Entries    []earnings.Entry `json:"entries,omitempty"`     // the oldest first; the slice is replaced, and never changed
+	HasEntries bool             `json:"has_entries,omitempty"` // otherwise they are inferred
+	// IsLeftBehind is true if it belongs to an account that was connected earlier, and so cannot be read.
+	IsLeftBehind bool `json:"left_behind,omitempty"`
 
 	Consent  string `json:"consent,omitempty"`    // the sentence that its buyer has accepted
 	TaxOnTop bool   `json:"tax_on_top,omitempty"` // of a membership's Price

@@ -7,6 +7,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/shop/cards/earnings"
 	"github.com/streamgate/streamgate/origin/shop/cards/entitlement"
 )
 
@@ -35,6 +36,8 @@ type Order struct {
 	HadTrial    bool      `json:"had_trial,omitempty"`
 	CancelledAt time.Time `json:"cancelled_at,omitzero"` // on the site's own pages
 	WithdrawnAt time.Time `json:"withdrawn_at,omitzero"`
+
+	Entries []earnings.Entry `json:"entries,omitempty"` // the oldest first
 }
 
 func (s *Service) view(o order) Order {
@@ -42,6 +45,7 @@ func (s *Service) view(o order) Order {
 		Amount: o.Amount, Payment: o.Payment, Test: o.Test, CreatedAt: o.PaidAt, Membership: s.membershipOf(o),
 		Replaces: o.Replaces, DuplicateOf: cmp.Or(o.DuplicateOf, o.SameAddressAs), Attention: string(o.attention())}
 	out.Refunded = o.Amount.Part(o.Refunded)
+	out.Entries = o.Entries
 	out.Consent, out.HadTrial = o.Consent, o.Trial != ""
 
 	d := s.declarationOf(o.ID)

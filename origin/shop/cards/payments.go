@@ -147,7 +147,7 @@ func readInvoices(ctx context.Context, api *stripe.Client, o order, customer str
 	}
 
 	refunded := map[string]int64{o.Payment: o.Refunded}
-	if len(invoices) > 1 && customer != "" { // an invoice does not say whether it was refunded
+	if len(invoices) > 1 { // an invoice does not say whether it was refunded
 		charges, err := api.ChargesOf(ctx, customer)
 		if err != nil {
 			return nil, err

@@ -22,7 +22,8 @@ func (s *Service) settleDue(now time.Time) error {
 	s.mu.Lock()
 	for _, o := range s.orders {
 		isTime := !o.NextAt.IsZero() && !o.NextAt.After(now)
-		isDue := isTime || !o.HasFacts || s.mayTakeBackNow(o)
+		isOld := !o.HasEntries && !o.IsLeftBehind
+		isDue := isTime || isOld || s.mayTakeBackNow(o)
 		switch {
 		case !isDue || o.State == Unpaid || s.triggers[aboutSession+o.Session] != nil:
 		case isTime:

@@ -25,6 +25,7 @@ type settlement struct {
 	signed   signedOrder
 	was      order // as it was stored
 	order    order
+	charges  []stripe.Charge
 	invoiced Money // by a member's last paid invoice, which may be nothing
 	// notAdopted says why its collection is still unknown, after an attempt to adopt it.
 	notAdopted error
@@ -115,7 +116,7 @@ func (s *Service) leaveBehind(o order) error {
 		o.Subscription.Status = entitlement.Canceled
 		o.Subscription.State = model.MembershipEnded
 	}
-	o.HasFacts = true
+	o.HasFacts, o.IsLeftBehind = true, true
 	o.Unapplied = true
 	return s.store(o)
 }

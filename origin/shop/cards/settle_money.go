@@ -7,13 +7,14 @@ import (
 	"slices"
 	"time"
 
+	"github.com/streamgate/streamgate/origin/shop/cards/earnings"
 	"github.com/streamgate/streamgate/origin/shop/cards/entitlement"
 	"github.com/streamgate/streamgate/origin/shop/cards/money"
 	"github.com/streamgate/streamgate/origin/shop/cards/stripe"
 )
 
-// readMoney notes what was paid, and what became of it. Of a member's earlier payments, it reads the one that is named and
-// those that have had trouble.
+// readMoney notes what was paid, and what became of it. A member's earlier payments matter for her pass only if an event
+// names them, or they have had trouble.
 func (st *settlement) readMoney(ctx context.Context, named string) error {
 	o := &st.order
 	o.Money = entitlement.Payment{}
@@ -27,7 +28,16 @@ func (st *settlement) readMoney(ctx context.Context, named string) error {
 		return err
 	}
 
+	if err := st.readCharges(ctx); err != nil {
+		return err
+	}
+
 	suspects := append([]string{named, o.DisputedPayment}, st.was.Troubled...)
+	for _, charge := range st.charges {
+		if charge.Disputed {
+			suspects = append(suspects, charge.Payment)
+		}
+	}
 	payments := append([]string{o.Payment}, suspects...)
 	slices.Sort(payments)
 	for _, id := range slices.Compact(payments) {
@@ -38,12 +48,39 @@ func (st *settlement) readMoney(ctx context.Context, named string) error {
 			return err
 		}
 	}
+	slices.SortStableFunc(o.Entries, earnings.ByTime)
 
 	isAnyBack := o.Money.IsDisputed || o.Refunded > 0
 	if isAnyBack && o.Subscription.IsRenewal {
 		return st.readBilledUntil(ctx)
 	}
 	return nil
+}
+
+// readCharges enters all payments of the order, and their refunds.
+func (st *settlement) readCharges(ctx context.Context) (err error) {
+	o := &st.order
+	if o.Every != "" {
+		st.charges, err = st.api.ChargesOf(ctx, st.session.CustomerID)
+	} else if o.Payment != "" {
+		st.charges = []stripe.Charge{st.session.Payment.Value.Charge.Value}
+	}
+
+	o.Entries = nil
+	o.HasEntries, o.IsLeftBehind = true, false
+	for _, charge := range slices.Backward(st.charges) {
+		o.Entries = append(o.Entries, earnings.OfCharge(o.paymentKind(), charge)...)
+	}
+	return err
+}
+
+// chargeOf asks Stripe only if the payment is not among those that were read.
+func (st *settlement) chargeOf(ctx context.Context, id string) (stripe.Charge, error) {
+	if i := slices.IndexFunc(st.charges, func(c stripe.Charge) bool { return c.Payment == id }); i >= 0 {
+		return st.charges[i], nil
+	}
+	payment, err := st.api.Payment(ctx, id)
+	return payment.Charge.Value, err
 }
 
 // readBilledUntil asks Stripe, because a restored database has forgotten how far it has extended the pass.
@@ -59,13 +96,8 @@ func (st *settlement) readBilledUntil(ctx context.Context) error {
 	return nil
 }
 
-func (st *settlement) readPayment(ctx context.Context, id string, isSuspect bool) (err error) {
-	payment := st.session.Payment.Value
-	if id != st.session.Payment.ID {
-		payment, err = st.api.Payment(ctx, id)
-	}
-
-	charge := payment.Charge.Value
+func (st *settlement) readPayment(ctx context.Context, id string, isSuspect bool) error {
+	charge, err := st.chargeOf(ctx, id)
 	mayBeDisputed := charge.Disputed || isSuspect // Stripe does not say whether a prevented dispute marks its charge
 	var disputes []stripe.Dispute
 	if err == nil && mayBeDisputed {
@@ -78,6 +110,7 @@ func (st *settlement) readPayment(ctx context.Context, id string, isSuspect bool
 	refunds := refundsOf(charge)
 	st.noteRefunds(id, charge, refunds)
 	st.noteDisputes(id, disputes)
+	st.order.Entries = append(st.order.Entries, earnings.OfDisputes(disputes)...)
 	if len(disputes) > 0 || refunds.failures > 0 || refunds.unknown != "" {
 		st.order.Troubled = append(st.order.Troubled, id)
 	}
@@ -96,11 +129,11 @@ type refunds struct {
 // refundsOf goes by the list, because Stripe does not say whether a charge's own sum leaves out failed refunds.
 func refundsOf(charge stripe.Charge) (out refunds) {
 	for _, r := range charge.Refunds.Data { // the newest first
-		switch r.Status {
-		case "succeeded", "pending", "requires_action":
+		switch {
+		case r.IsSent():
 			out.amount += r.Amount
 			out.lastAt = cmp.Or(out.lastAt, r.Created.UTC())
-		case "failed", "canceled":
+		case r.Status == "failed" || r.Status == "canceled":
 			out.failed = max(out.failed, r.Amount-out.amount)
 			out.failures++
 		default:

@@ -892,6 +892,43 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/earnings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Read payments, refunds and disputes by month and currency
+         * @description Amounts are what buyers were charged, including any tax and before Stripe's fees. Months begin at 00:00 UTC.
+         */
+        get: operations["getEarnings"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/earnings:export": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Download earnings as CSV */
+        get: operations["exportEarnings"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/events": {
         parameters: {
             query?: never;
@@ -5085,6 +5122,17 @@ export interface components {
              * @description When a withdrawal from it was received.
              */
             withdrawn_at?: string;
+            /** @description Its payments, refunds and disputes, the oldest first. */
+            entries?: components["schemas"]["CardOrderEntry"][];
+        };
+        /** @description A movement of money. A refund that has failed and a dispute that was won have none. */
+        CardOrderEntry: {
+            /** Format: date-time */
+            time: string;
+            /** @enum {string} */
+            kind: "purchase" | "membership" | "refund" | "dispute";
+            /** @description Negative for a refund or a dispute, as in -9 EUR. */
+            amount: string;
         };
         /** @description The payments that renew a pass. */
         Membership: {
@@ -5836,6 +5884,82 @@ export interface components {
         /** @description What a sign-out has ended. */
         SignOutCustomerResponse: {
             devices: number;
+        };
+        /** @description The earnings of a period. With a live key, payments with test cards are left out. */
+        Earnings: {
+            /** @description One for each month and currency in which money has moved, the oldest first. */
+            months: components["schemas"]["MonthEarnings"][];
+            /** @description The last month of the period. */
+            month: string;
+            /** @description The payments of that month. The largest sum of each currency is first. */
+            plans: components["schemas"]["PlanEarnings"][];
+            /** @description The last ten movements of the period, the newest first. */
+            latest: components["schemas"]["LatestPayment"][];
+            /** @description Today's, of all passes. Missing if no membership was ever on sale. */
+            members?: components["schemas"]["SiteMembers"];
+            /** @description The figures include payments with test cards. */
+            test?: boolean;
+            /** @description Orders of an earlier release that have not been read from Stripe again. Their earlier renewals are missing. */
+            unread?: number;
+        };
+        /** @description The sums of one month in one currency. A refund or a dispute counts in the month in which it was made. */
+        MonthEarnings: {
+            month: string;
+            currency: string;
+            payments: number;
+            paid: string;
+            refunds: number;
+            refunded: string;
+            /** @description Those that are open or lost. */
+            disputes: number;
+            disputed: string;
+            /** @description Paid, less refunded and disputed. It can be negative, as in -9 EUR. */
+            earned: string;
+            /** @description The payments that were not for a membership. */
+            purchases: number;
+            /** @description These two add up to earned. */
+            from_purchases: string;
+            from_memberships: string;
+        };
+        /** @description The payments for a pass, of one interval and in one currency. */
+        PlanEarnings: {
+            pass: components["schemas"]["Address"];
+            pass_name: string;
+            /**
+             * @description Missing for purchases.
+             * @enum {string}
+             */
+            every?: "month" | "year";
+            payments: number;
+            paid: string;
+        };
+        /** @description A payment, a refund or a dispute, with its buyer. */
+        LatestPayment: {
+            /** Format: date-time */
+            time: string;
+            /** @enum {string} */
+            kind: "purchase" | "membership" | "refund" | "dispute";
+            /** @description Negative for a refund or a dispute. */
+            amount: string;
+            order: string;
+            pass: components["schemas"]["Address"];
+            pass_name: string;
+            /** @enum {string} */
+            every?: "month" | "year";
+            /** @description It is the first payment of a membership. */
+            first?: boolean;
+            /** @description The id for GetCustomer. It, the name and the address are missing after an erasure. */
+            customer?: string;
+            name?: string;
+            email?: string;
+        };
+        /** @description The fields are as in CardMembers. */
+        SiteMembers: {
+            count: number;
+            past_due: number;
+            new: number;
+            cancellations: number;
+            monthly_income: string[];
         };
         /** @enum {string} */
         EventType: "access.granted" | "access.denied" | "access.revoked" | "access.restored" | Since<"0.5", "viewing.started"> | "viewing.ended" | Since<"0.3", "viewing.moved"> | Since<"0.4", "viewing.idle"> | Since<"0.4", "viewing.resumed"> | "video.created" | "upload.completed" | "video.ready" | "video.errored" | "video.published" | "video.unpublished" | "video.deleted" | "gate.updated" | Since<"0.4", "live.started"> | Since<"0.4", "live.interrupted"> | Since<"0.4", "live.ended"> | Since<"0.4", "pass.claimed"> | Since<"0.4", "pass.moved"> | Since<"0.4", "pass.taken_back"> | Since<"0.4", "pass.kept"> | Since<"0.5", "pass.failed"> | Since<"0.5", "order.paid"> | Since<"0.5", "order.renewed"> | Since<"0.5", "order.refunded"> | Since<"0.5", "order.disputed"> | Since<"0.5", "order.unfulfilled"> | PinnedSince<"0.6", "order.cancelled"> | PinnedSince<"0.6", "order.withdrawn"> | PinnedSince<"0.6", "order.resumed"> | PinnedSince<"0.6", "check.failing"> | PinnedSince<"0.6", "check.recovered">;
@@ -10416,6 +10540,83 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["SignOutCustomerResponse"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    getEarnings: {
+        parameters: {
+            query?: {
+                /** @description The first month, such as 2026-01. The default is that of the first payment. */
+                from?: string;
+                /** @description The last month. The default is the present one. */
+                to?: string;
+                /** @description With csv, the answer is that of ExportEarnings. Not over gRPC. */
+                format?: "json" | "csv";
+                /** @description Only with csv. */
+                by?: "month" | "payment";
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The earnings of a period. With a live key, payments with test cards are left out. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Earnings"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    exportEarnings: {
+        parameters: {
+            query?: {
+                /** @description These two are as in GetEarnings. */
+                from?: string;
+                to?: string;
+                /** @description A line for each month and currency, which is the default, or for each payment, refund and dispute. */
+                by?: "month" | "payment";
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /**
+             * @description Message that represents an arbitrary HTTP body. It should only be used for payload formats that can't be represented as JSON, such as raw binary or an HTML page.
+             *
+             *     This message can be used both in streaming and non-streaming API methods in the request as well as the response.
+             *
+             *     It can be used as a top-level request field, which is convenient if one wants to extract parameters from either the URL or HTTP template into the request fields and also want access to the raw HTTP body.
+             *
+             *     Example:
+             *
+             *     message GetResourceRequest { // A unique request id. string request_id = 1;
+             *
+             *     // The raw HTTP body is bound to this field. google.api.HttpBody http_body = 2; }
+             *
+             *     service ResourceService { rpc GetResource(GetResourceRequest) returns (google.api.HttpBody); rpc UpdateResource(google.api.HttpBody) returns (google.protobuf.Empty); }
+             *
+             *     Example with streaming methods:
+             *
+             *     service CaldavService { rpc GetCalendar(stream google.api.HttpBody) returns (stream google.api.HttpBody); rpc UpdateCalendar(stream google.api.HttpBody) returns (stream google.api.HttpBody); }
+             *
+             *     Use of this type only changes how the request and response bodies are handled, all other features will continue to work unchanged.
+             */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/csv": string;
                 };
             };
             default: components["responses"]["Problem"];

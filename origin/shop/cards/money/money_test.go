@@ -41,6 +41,15 @@ func TestPricesAreReadAsPeopleTypeThem(t *testing.T) {
 	}
 }
 
+func TestNegativeAmountsRoundTrip(t *testing.T) {
+	for text, want := range map[string]money.Value{"-0.05 EUR": money.Of(-5, "EUR"), "-9 EUR": money.Of(-900, "EUR"), "-980 JPY": money.Of(-980, "JPY")} {
+		var got money.Value
+		if err := got.UnmarshalText([]byte(text)); got != want || got.String() != text || err != nil {
+			t.Errorf("%q: %+v, %v", text, got, err)
+		}
+	}
+}
+
 func FuzzPriceRoundTrips(f *testing.F) {
 	for text := range prices {
 		f.Add(text)

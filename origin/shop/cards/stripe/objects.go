@@ -102,6 +102,9 @@ type Payment struct {
 type Charge struct {
 	Object
 	Payment        string       `json:"payment_intent"`
+	Status         string       `json:"status"` // each declined attempt is a charge too
+	Amount         int64        `json:"amount"`
+	Currency       string       `json:"currency"`
 	ReceiptURL     string       `json:"receipt_url"`
 	AmountRefunded int64        `json:"amount_refunded"`
 	Refunded       bool         `json:"refunded"` // in full
@@ -116,12 +119,19 @@ type Refund struct {
 	Status string `json:"status"`
 }
 
+// IsSent reports whether the money has left the seller's balance.
+func (r Refund) IsSent() bool {
+	return r.Status == "succeeded" || r.Status == "pending" || r.Status == "requires_action"
+}
+
 // Dispute is a chargeback, or an inquiry that may lead to one.
 type Dispute struct {
 	Object
-	Status  string       `json:"status"`
-	Payment Ref[Payment] `json:"payment_intent"`
-	Details struct {
+	Status   string       `json:"status"`
+	Amount   int64        `json:"amount"`
+	Currency string       `json:"currency"`
+	Payment  Ref[Payment] `json:"payment_intent"`
+	Details  struct {
 		Card struct {
 			CaseType string `json:"case_type"`
 		} `json:"card"`

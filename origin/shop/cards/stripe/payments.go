@@ -196,10 +196,19 @@ func (c *Client) Payment(ctx context.Context, id string) (out Payment, err error
 	return out, err
 }
 
-// ChargesOf lists the newest charges of a customer, with their refunds.
-func (c *Client) ChargesOf(ctx context.Context, customer string) ([]Charge, error) {
-	query := url.Values{"customer": {customer}, "limit": {"100"}, "expand[]": {"data.refunds"}}
-	return firstPage[Charge](ctx, c, "/v1/charges", query)
+// ChargesOf lists the charges of a customer that have succeeded, with their refunds, the newest first.
+func (c *Client) ChargesOf(ctx context.Context, customer string) (out []Charge, err error) {
+	if customer == "" { // Stripe would list everybody's
+		return nil, nil
+	}
+
+	query := url.Values{"customer": {customer}, "expand[]": {"data.refunds"}}
+	err = each(ctx, c, "/v1/charges", query, func(one Charge) {
+		if one.Status == "succeeded" {
+			out = append(out, one)
+		}
+	})
+	return out, err
 }
 
 // DisputesOf lists the disputes of a payment.

@@ -724,7 +724,9 @@ type CardOrder struct {
 	// When its renewals were cancelled on the site's own pages.
 	CancelledAt *timestamppb.Timestamp `protobuf:"bytes,18,opt,name=cancelled_at,json=cancelledAt,proto3,oneof" json:"cancelled_at,omitempty"`
 	// When a withdrawal from it was received.
-	WithdrawnAt   *timestamppb.Timestamp `protobuf:"bytes,19,opt,name=withdrawn_at,json=withdrawnAt,proto3,oneof" json:"withdrawn_at,omitempty"`
+	WithdrawnAt *timestamppb.Timestamp `protobuf:"bytes,19,opt,name=withdrawn_at,json=withdrawnAt,proto3,oneof" json:"withdrawn_at,omitempty"`
+	// Its payments, refunds and disputes, the oldest first.
+	Entries       []*CardOrderEntry `protobuf:"bytes,20,rep,name=entries,proto3" json:"entries,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -892,6 +894,75 @@ func (x *CardOrder) GetWithdrawnAt() *timestamppb.Timestamp {
 	return nil
 }
 
+func (x *CardOrder) GetEntries() []*CardOrderEntry {
+	if x != nil {
+		return x.Entries
+	}
+	return nil
+}
+
+// A movement of money. A refund that has failed and a dispute that was won have none.
+type CardOrderEntry struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Time  *timestamppb.Timestamp `protobuf:"bytes,1,opt,name=time,proto3" json:"time,omitempty"`
+	Kind  string                 `protobuf:"bytes,2,opt,name=kind,proto3" json:"kind,omitempty"`
+	// Negative for a refund or a dispute, as in -9 EUR.
+	Amount        string `protobuf:"bytes,3,opt,name=amount,proto3" json:"amount,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CardOrderEntry) Reset() {
+	*x = CardOrderEntry{}
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[7]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CardOrderEntry) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CardOrderEntry) ProtoMessage() {}
+
+func (x *CardOrderEntry) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[7]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CardOrderEntry.ProtoReflect.Descriptor instead.
+func (*CardOrderEntry) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{7}
+}
+
+func (x *CardOrderEntry) GetTime() *timestamppb.Timestamp {
+	if x != nil {
+		return x.Time
+	}
+	return nil
+}
+
+func (x *CardOrderEntry) GetKind() string {
+	if x != nil {
+		return x.Kind
+	}
+	return ""
+}
+
+func (x *CardOrderEntry) GetAmount() string {
+	if x != nil {
+		return x.Amount
+	}
+	return ""
+}
+
 // The payments that renew a pass.
 type Membership struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -916,7 +987,7 @@ type Membership struct {
 
 func (x *Membership) Reset() {
 	*x = Membership{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -928,7 +999,7 @@ func (x *Membership) String() string {
 func (*Membership) ProtoMessage() {}
 
 func (x *Membership) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -941,7 +1012,7 @@ func (x *Membership) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Membership.ProtoReflect.Descriptor instead.
 func (*Membership) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{7}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *Membership) GetState() string {
@@ -1008,7 +1079,7 @@ type GetCardsRequest struct {
 
 func (x *GetCardsRequest) Reset() {
 	*x = GetCardsRequest{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1020,7 +1091,7 @@ func (x *GetCardsRequest) String() string {
 func (*GetCardsRequest) ProtoMessage() {}
 
 func (x *GetCardsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1033,7 +1104,7 @@ func (x *GetCardsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetCardsRequest.ProtoReflect.Descriptor instead.
 func (*GetCardsRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{8}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{9}
 }
 
 type ConnectCardsRequest struct {
@@ -1048,7 +1119,7 @@ type ConnectCardsRequest struct {
 
 func (x *ConnectCardsRequest) Reset() {
 	*x = ConnectCardsRequest{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1060,7 +1131,7 @@ func (x *ConnectCardsRequest) String() string {
 func (*ConnectCardsRequest) ProtoMessage() {}
 
 func (x *ConnectCardsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1073,7 +1144,7 @@ func (x *ConnectCardsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectCardsRequest.ProtoReflect.Descriptor instead.
 func (*ConnectCardsRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{9}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *ConnectCardsRequest) GetKey() string {
@@ -1100,7 +1171,7 @@ type UpdateCardsRequest struct {
 
 func (x *UpdateCardsRequest) Reset() {
 	*x = UpdateCardsRequest{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[10]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1112,7 +1183,7 @@ func (x *UpdateCardsRequest) String() string {
 func (*UpdateCardsRequest) ProtoMessage() {}
 
 func (x *UpdateCardsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[10]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1125,7 +1196,7 @@ func (x *UpdateCardsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UpdateCardsRequest.ProtoReflect.Descriptor instead.
 func (*UpdateCardsRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{10}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *UpdateCardsRequest) GetChanges() *CardOptionChanges {
@@ -1152,7 +1223,7 @@ type DisconnectCardsRequest struct {
 
 func (x *DisconnectCardsRequest) Reset() {
 	*x = DisconnectCardsRequest{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[11]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1164,7 +1235,7 @@ func (x *DisconnectCardsRequest) String() string {
 func (*DisconnectCardsRequest) ProtoMessage() {}
 
 func (x *DisconnectCardsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[11]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1177,7 +1248,7 @@ func (x *DisconnectCardsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DisconnectCardsRequest.ProtoReflect.Descriptor instead.
 func (*DisconnectCardsRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{11}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *DisconnectCardsRequest) GetForce() bool {
@@ -1196,7 +1267,7 @@ type ListCardSalesRequest struct {
 
 func (x *ListCardSalesRequest) Reset() {
 	*x = ListCardSalesRequest{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[12]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1208,7 +1279,7 @@ func (x *ListCardSalesRequest) String() string {
 func (*ListCardSalesRequest) ProtoMessage() {}
 
 func (x *ListCardSalesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[12]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1221,7 +1292,7 @@ func (x *ListCardSalesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCardSalesRequest.ProtoReflect.Descriptor instead.
 func (*ListCardSalesRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{12}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *ListCardSalesRequest) GetContract() string {
@@ -1251,7 +1322,7 @@ type ListCardSalesResponse struct {
 
 func (x *ListCardSalesResponse) Reset() {
 	*x = ListCardSalesResponse{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[13]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1263,7 +1334,7 @@ func (x *ListCardSalesResponse) String() string {
 func (*ListCardSalesResponse) ProtoMessage() {}
 
 func (x *ListCardSalesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[13]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1276,7 +1347,7 @@ func (x *ListCardSalesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCardSalesResponse.ProtoReflect.Descriptor instead.
 func (*ListCardSalesResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{13}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *ListCardSalesResponse) GetCardSales() []*CardSale {
@@ -1348,7 +1419,7 @@ type SellByCardRequest struct {
 
 func (x *SellByCardRequest) Reset() {
 	*x = SellByCardRequest{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[14]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1360,7 +1431,7 @@ func (x *SellByCardRequest) String() string {
 func (*SellByCardRequest) ProtoMessage() {}
 
 func (x *SellByCardRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[14]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1373,7 +1444,7 @@ func (x *SellByCardRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SellByCardRequest.ProtoReflect.Descriptor instead.
 func (*SellByCardRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{14}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *SellByCardRequest) GetContract() string {
@@ -1456,7 +1527,7 @@ type EndCardSaleRequest struct {
 
 func (x *EndCardSaleRequest) Reset() {
 	*x = EndCardSaleRequest{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[15]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1468,7 +1539,7 @@ func (x *EndCardSaleRequest) String() string {
 func (*EndCardSaleRequest) ProtoMessage() {}
 
 func (x *EndCardSaleRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[15]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1481,7 +1552,7 @@ func (x *EndCardSaleRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndCardSaleRequest.ProtoReflect.Descriptor instead.
 func (*EndCardSaleRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{15}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *EndCardSaleRequest) GetContract() string {
@@ -1515,7 +1586,7 @@ type ListCardOrdersRequest struct {
 
 func (x *ListCardOrdersRequest) Reset() {
 	*x = ListCardOrdersRequest{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[16]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1527,7 +1598,7 @@ func (x *ListCardOrdersRequest) String() string {
 func (*ListCardOrdersRequest) ProtoMessage() {}
 
 func (x *ListCardOrdersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[16]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1540,7 +1611,7 @@ func (x *ListCardOrdersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCardOrdersRequest.ProtoReflect.Descriptor instead.
 func (*ListCardOrdersRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{16}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *ListCardOrdersRequest) GetPass() string {
@@ -1604,7 +1675,7 @@ type ListCardOrdersResponse struct {
 
 func (x *ListCardOrdersResponse) Reset() {
 	*x = ListCardOrdersResponse{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[17]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1616,7 +1687,7 @@ func (x *ListCardOrdersResponse) String() string {
 func (*ListCardOrdersResponse) ProtoMessage() {}
 
 func (x *ListCardOrdersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[17]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1629,7 +1700,7 @@ func (x *ListCardOrdersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCardOrdersResponse.ProtoReflect.Descriptor instead.
 func (*ListCardOrdersResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{17}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *ListCardOrdersResponse) GetCardOrders() []*CardOrder {
@@ -1662,7 +1733,7 @@ type RefundCardOrderRequest struct {
 
 func (x *RefundCardOrderRequest) Reset() {
 	*x = RefundCardOrderRequest{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[18]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1674,7 +1745,7 @@ func (x *RefundCardOrderRequest) String() string {
 func (*RefundCardOrderRequest) ProtoMessage() {}
 
 func (x *RefundCardOrderRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[18]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1687,7 +1758,7 @@ func (x *RefundCardOrderRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefundCardOrderRequest.ProtoReflect.Descriptor instead.
 func (*RefundCardOrderRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{18}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *RefundCardOrderRequest) GetOrder() string {
@@ -1706,7 +1777,7 @@ type SettleCardOrderRequest struct {
 
 func (x *SettleCardOrderRequest) Reset() {
 	*x = SettleCardOrderRequest{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[19]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1718,7 +1789,7 @@ func (x *SettleCardOrderRequest) String() string {
 func (*SettleCardOrderRequest) ProtoMessage() {}
 
 func (x *SettleCardOrderRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[19]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1731,7 +1802,7 @@ func (x *SettleCardOrderRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SettleCardOrderRequest.ProtoReflect.Descriptor instead.
 func (*SettleCardOrderRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{19}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *SettleCardOrderRequest) GetOrder() string {
@@ -1750,7 +1821,7 @@ type StopRenewingCardOrderRequest struct {
 
 func (x *StopRenewingCardOrderRequest) Reset() {
 	*x = StopRenewingCardOrderRequest{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[20]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1762,7 +1833,7 @@ func (x *StopRenewingCardOrderRequest) String() string {
 func (*StopRenewingCardOrderRequest) ProtoMessage() {}
 
 func (x *StopRenewingCardOrderRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[20]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1775,7 +1846,7 @@ func (x *StopRenewingCardOrderRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StopRenewingCardOrderRequest.ProtoReflect.Descriptor instead.
 func (*StopRenewingCardOrderRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{20}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *StopRenewingCardOrderRequest) GetOrder() string {
@@ -1794,7 +1865,7 @@ type DismissCardOrderRequest struct {
 
 func (x *DismissCardOrderRequest) Reset() {
 	*x = DismissCardOrderRequest{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[21]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1806,7 +1877,7 @@ func (x *DismissCardOrderRequest) String() string {
 func (*DismissCardOrderRequest) ProtoMessage() {}
 
 func (x *DismissCardOrderRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[21]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1819,7 +1890,7 @@ func (x *DismissCardOrderRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DismissCardOrderRequest.ProtoReflect.Descriptor instead.
 func (*DismissCardOrderRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{21}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *DismissCardOrderRequest) GetOrder() string {
@@ -1838,7 +1909,7 @@ type StopRenewalsRequest struct {
 
 func (x *StopRenewalsRequest) Reset() {
 	*x = StopRenewalsRequest{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[22]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1850,7 +1921,7 @@ func (x *StopRenewalsRequest) String() string {
 func (*StopRenewalsRequest) ProtoMessage() {}
 
 func (x *StopRenewalsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[22]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1863,7 +1934,7 @@ func (x *StopRenewalsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StopRenewalsRequest.ProtoReflect.Descriptor instead.
 func (*StopRenewalsRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{22}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *StopRenewalsRequest) GetContract() string {
@@ -1883,7 +1954,7 @@ type StopRenewalsResponse struct {
 
 func (x *StopRenewalsResponse) Reset() {
 	*x = StopRenewalsResponse{}
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[23]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1895,7 +1966,7 @@ func (x *StopRenewalsResponse) String() string {
 func (*StopRenewalsResponse) ProtoMessage() {}
 
 func (x *StopRenewalsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_card_proto_msgTypes[23]
+	mi := &file_streamgate_api_v1_card_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1908,7 +1979,7 @@ func (x *StopRenewalsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StopRenewalsResponse.ProtoReflect.Descriptor instead.
 func (*StopRenewalsResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{23}
+	return file_streamgate_api_v1_card_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *StopRenewalsResponse) GetStopping() int32 {
@@ -2028,7 +2099,7 @@ const file_streamgate_api_v1_card_proto_rawDesc = "" +
 	"\rcancellations\x18\x04 \x01(\x05R\rcancellations\x12%\n" +
 	"\x0emonthly_income\x18\x05 \x03(\tR\rmonthlyIncome\x12\x1a\n" +
 	"\brenewing\x18\x06 \x01(\x05R\brenewing\x12\x1a\n" +
-	"\bstopping\x18\a \x01(\x05R\bstopping\"\xad\a\n" +
+	"\bstopping\x18\a \x01(\x05R\bstopping\"\xf2\a\n" +
 	"\tCardOrder\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04sale\x18\x02 \x01(\tR\x04sale\x12)\n" +
@@ -2055,7 +2126,8 @@ const file_streamgate_api_v1_card_proto_rawDesc = "" +
 	"\thad_trial\x18\x11 \x01(\bH\n" +
 	"R\bhadTrial\x88\x01\x01\x12B\n" +
 	"\fcancelled_at\x18\x12 \x01(\v2\x1a.google.protobuf.TimestampH\vR\vcancelledAt\x88\x01\x01\x12B\n" +
-	"\fwithdrawn_at\x18\x13 \x01(\v2\x1a.google.protobuf.TimestampH\fR\vwithdrawnAt\x88\x01\x01B\v\n" +
+	"\fwithdrawn_at\x18\x13 \x01(\v2\x1a.google.protobuf.TimestampH\fR\vwithdrawnAt\x88\x01\x01\x12C\n" +
+	"\aentries\x18\x14 \x03(\v2!.streamgate.api.v1.CardOrderEntryB\x06\x8a\xe7\x18\x02h\x01R\aentriesB\v\n" +
 	"\t_token_idB\t\n" +
 	"\a_detailB\v\n" +
 	"\t_refundedB\x11\n" +
@@ -2071,7 +2143,11 @@ const file_streamgate_api_v1_card_proto_rawDesc = "" +
 	"\n" +
 	"_had_trialB\x0f\n" +
 	"\r_cancelled_atB\x0f\n" +
-	"\r_withdrawn_at\"\x82\x03\n" +
+	"\r_withdrawn_at\"\x96\x01\n" +
+	"\x0eCardOrderEntry\x12.\n" +
+	"\x04time\x18\x01 \x01(\v2\x1a.google.protobuf.TimestampR\x04time\x12<\n" +
+	"\x04kind\x18\x02 \x01(\tB(\x8a\xe7\x18$\x12\"purchase membership refund disputeR\x04kind\x12\x16\n" +
+	"\x06amount\x18\x03 \x01(\tR\x06amount\"\x82\x03\n" +
 	"\n" +
 	"Membership\x128\n" +
 	"\x05state\x18\x01 \x01(\tB\"\x8a\xe7\x18\x1e\x12\x1cactive past_due ending endedR\x05state\x12\x14\n" +
@@ -2204,7 +2280,7 @@ func file_streamgate_api_v1_card_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_card_proto_rawDescData
 }
 
-var file_streamgate_api_v1_card_proto_msgTypes = make([]protoimpl.MessageInfo, 24)
+var file_streamgate_api_v1_card_proto_msgTypes = make([]protoimpl.MessageInfo, 25)
 var file_streamgate_api_v1_card_proto_goTypes = []any{
 	(*Cards)(nil),                        // 0: streamgate.api.v1.Cards
 	(*CardOptions)(nil),                  // 1: streamgate.api.v1.CardOptions
@@ -2213,76 +2289,79 @@ var file_streamgate_api_v1_card_proto_goTypes = []any{
 	(*CardSale)(nil),                     // 4: streamgate.api.v1.CardSale
 	(*CardMembers)(nil),                  // 5: streamgate.api.v1.CardMembers
 	(*CardOrder)(nil),                    // 6: streamgate.api.v1.CardOrder
-	(*Membership)(nil),                   // 7: streamgate.api.v1.Membership
-	(*GetCardsRequest)(nil),              // 8: streamgate.api.v1.GetCardsRequest
-	(*ConnectCardsRequest)(nil),          // 9: streamgate.api.v1.ConnectCardsRequest
-	(*UpdateCardsRequest)(nil),           // 10: streamgate.api.v1.UpdateCardsRequest
-	(*DisconnectCardsRequest)(nil),       // 11: streamgate.api.v1.DisconnectCardsRequest
-	(*ListCardSalesRequest)(nil),         // 12: streamgate.api.v1.ListCardSalesRequest
-	(*ListCardSalesResponse)(nil),        // 13: streamgate.api.v1.ListCardSalesResponse
-	(*SellByCardRequest)(nil),            // 14: streamgate.api.v1.SellByCardRequest
-	(*EndCardSaleRequest)(nil),           // 15: streamgate.api.v1.EndCardSaleRequest
-	(*ListCardOrdersRequest)(nil),        // 16: streamgate.api.v1.ListCardOrdersRequest
-	(*ListCardOrdersResponse)(nil),       // 17: streamgate.api.v1.ListCardOrdersResponse
-	(*RefundCardOrderRequest)(nil),       // 18: streamgate.api.v1.RefundCardOrderRequest
-	(*SettleCardOrderRequest)(nil),       // 19: streamgate.api.v1.SettleCardOrderRequest
-	(*StopRenewingCardOrderRequest)(nil), // 20: streamgate.api.v1.StopRenewingCardOrderRequest
-	(*DismissCardOrderRequest)(nil),      // 21: streamgate.api.v1.DismissCardOrderRequest
-	(*StopRenewalsRequest)(nil),          // 22: streamgate.api.v1.StopRenewalsRequest
-	(*StopRenewalsResponse)(nil),         // 23: streamgate.api.v1.StopRenewalsResponse
-	(*timestamppb.Timestamp)(nil),        // 24: google.protobuf.Timestamp
-	(*fieldmaskpb.FieldMask)(nil),        // 25: google.protobuf.FieldMask
-	(*emptypb.Empty)(nil),                // 26: google.protobuf.Empty
+	(*CardOrderEntry)(nil),               // 7: streamgate.api.v1.CardOrderEntry
+	(*Membership)(nil),                   // 8: streamgate.api.v1.Membership
+	(*GetCardsRequest)(nil),              // 9: streamgate.api.v1.GetCardsRequest
+	(*ConnectCardsRequest)(nil),          // 10: streamgate.api.v1.ConnectCardsRequest
+	(*UpdateCardsRequest)(nil),           // 11: streamgate.api.v1.UpdateCardsRequest
+	(*DisconnectCardsRequest)(nil),       // 12: streamgate.api.v1.DisconnectCardsRequest
+	(*ListCardSalesRequest)(nil),         // 13: streamgate.api.v1.ListCardSalesRequest
+	(*ListCardSalesResponse)(nil),        // 14: streamgate.api.v1.ListCardSalesResponse
+	(*SellByCardRequest)(nil),            // 15: streamgate.api.v1.SellByCardRequest
+	(*EndCardSaleRequest)(nil),           // 16: streamgate.api.v1.EndCardSaleRequest
+	(*ListCardOrdersRequest)(nil),        // 17: streamgate.api.v1.ListCardOrdersRequest
+	(*ListCardOrdersResponse)(nil),       // 18: streamgate.api.v1.ListCardOrdersResponse
+	(*RefundCardOrderRequest)(nil),       // 19: streamgate.api.v1.RefundCardOrderRequest
+	(*SettleCardOrderRequest)(nil),       // 20: streamgate.api.v1.SettleCardOrderRequest
+	(*StopRenewingCardOrderRequest)(nil), // 21: streamgate.api.v1.StopRenewingCardOrderRequest
+	(*DismissCardOrderRequest)(nil),      // 22: streamgate.api.v1.DismissCardOrderRequest
+	(*StopRenewalsRequest)(nil),          // 23: streamgate.api.v1.StopRenewalsRequest
+	(*StopRenewalsResponse)(nil),         // 24: streamgate.api.v1.StopRenewalsResponse
+	(*timestamppb.Timestamp)(nil),        // 25: google.protobuf.Timestamp
+	(*fieldmaskpb.FieldMask)(nil),        // 26: google.protobuf.FieldMask
+	(*emptypb.Empty)(nil),                // 27: google.protobuf.Empty
 }
 var file_streamgate_api_v1_card_proto_depIdxs = []int32{
 	3,  // 0: streamgate.api.v1.Cards.account:type_name -> streamgate.api.v1.StripeAccount
-	24, // 1: streamgate.api.v1.Cards.polled_at:type_name -> google.protobuf.Timestamp
+	25, // 1: streamgate.api.v1.Cards.polled_at:type_name -> google.protobuf.Timestamp
 	1,  // 2: streamgate.api.v1.Cards.options:type_name -> streamgate.api.v1.CardOptions
-	24, // 3: streamgate.api.v1.StripeAccount.connected_at:type_name -> google.protobuf.Timestamp
-	24, // 4: streamgate.api.v1.CardSale.created_at:type_name -> google.protobuf.Timestamp
-	24, // 5: streamgate.api.v1.CardSale.ended_at:type_name -> google.protobuf.Timestamp
-	24, // 6: streamgate.api.v1.CardOrder.created_at:type_name -> google.protobuf.Timestamp
-	7,  // 7: streamgate.api.v1.CardOrder.membership:type_name -> streamgate.api.v1.Membership
-	24, // 8: streamgate.api.v1.CardOrder.cancelled_at:type_name -> google.protobuf.Timestamp
-	24, // 9: streamgate.api.v1.CardOrder.withdrawn_at:type_name -> google.protobuf.Timestamp
-	24, // 10: streamgate.api.v1.Membership.paid_until:type_name -> google.protobuf.Timestamp
-	2,  // 11: streamgate.api.v1.UpdateCardsRequest.changes:type_name -> streamgate.api.v1.CardOptionChanges
-	25, // 12: streamgate.api.v1.UpdateCardsRequest.update_mask:type_name -> google.protobuf.FieldMask
-	4,  // 13: streamgate.api.v1.ListCardSalesResponse.card_sales:type_name -> streamgate.api.v1.CardSale
-	5,  // 14: streamgate.api.v1.ListCardSalesResponse.members:type_name -> streamgate.api.v1.CardMembers
-	25, // 15: streamgate.api.v1.ListCardOrdersRequest.fields:type_name -> google.protobuf.FieldMask
-	6,  // 16: streamgate.api.v1.ListCardOrdersResponse.card_orders:type_name -> streamgate.api.v1.CardOrder
-	8,  // 17: streamgate.api.v1.CardService.GetCards:input_type -> streamgate.api.v1.GetCardsRequest
-	9,  // 18: streamgate.api.v1.CardService.ConnectCards:input_type -> streamgate.api.v1.ConnectCardsRequest
-	10, // 19: streamgate.api.v1.CardService.UpdateCards:input_type -> streamgate.api.v1.UpdateCardsRequest
-	11, // 20: streamgate.api.v1.CardService.DisconnectCards:input_type -> streamgate.api.v1.DisconnectCardsRequest
-	12, // 21: streamgate.api.v1.CardService.ListCardSales:input_type -> streamgate.api.v1.ListCardSalesRequest
-	14, // 22: streamgate.api.v1.CardService.SellByCard:input_type -> streamgate.api.v1.SellByCardRequest
-	15, // 23: streamgate.api.v1.CardService.EndCardSale:input_type -> streamgate.api.v1.EndCardSaleRequest
-	16, // 24: streamgate.api.v1.CardService.ListCardOrders:input_type -> streamgate.api.v1.ListCardOrdersRequest
-	18, // 25: streamgate.api.v1.CardService.RefundCardOrder:input_type -> streamgate.api.v1.RefundCardOrderRequest
-	19, // 26: streamgate.api.v1.CardService.SettleCardOrder:input_type -> streamgate.api.v1.SettleCardOrderRequest
-	20, // 27: streamgate.api.v1.CardService.StopRenewingCardOrder:input_type -> streamgate.api.v1.StopRenewingCardOrderRequest
-	22, // 28: streamgate.api.v1.CardService.StopRenewals:input_type -> streamgate.api.v1.StopRenewalsRequest
-	21, // 29: streamgate.api.v1.CardService.DismissCardOrder:input_type -> streamgate.api.v1.DismissCardOrderRequest
-	0,  // 30: streamgate.api.v1.CardService.GetCards:output_type -> streamgate.api.v1.Cards
-	0,  // 31: streamgate.api.v1.CardService.ConnectCards:output_type -> streamgate.api.v1.Cards
-	0,  // 32: streamgate.api.v1.CardService.UpdateCards:output_type -> streamgate.api.v1.Cards
-	26, // 33: streamgate.api.v1.CardService.DisconnectCards:output_type -> google.protobuf.Empty
-	13, // 34: streamgate.api.v1.CardService.ListCardSales:output_type -> streamgate.api.v1.ListCardSalesResponse
-	4,  // 35: streamgate.api.v1.CardService.SellByCard:output_type -> streamgate.api.v1.CardSale
-	26, // 36: streamgate.api.v1.CardService.EndCardSale:output_type -> google.protobuf.Empty
-	17, // 37: streamgate.api.v1.CardService.ListCardOrders:output_type -> streamgate.api.v1.ListCardOrdersResponse
-	6,  // 38: streamgate.api.v1.CardService.RefundCardOrder:output_type -> streamgate.api.v1.CardOrder
-	6,  // 39: streamgate.api.v1.CardService.SettleCardOrder:output_type -> streamgate.api.v1.CardOrder
-	6,  // 40: streamgate.api.v1.CardService.StopRenewingCardOrder:output_type -> streamgate.api.v1.CardOrder
-	23, // 41: streamgate.api.v1.CardService.StopRenewals:output_type -> streamgate.api.v1.StopRenewalsResponse
-	6,  // 42: streamgate.api.v1.CardService.DismissCardOrder:output_type -> streamgate.api.v1.CardOrder
-	30, // [30:43] is the sub-list for method output_type
-	17, // [17:30] is the sub-list for method input_type
-	17, // [17:17] is the sub-list for extension type_name
-	17, // [17:17] is the sub-list for extension extendee
-	0,  // [0:17] is the sub-list for field type_name
+	25, // 3: streamgate.api.v1.StripeAccount.connected_at:type_name -> google.protobuf.Timestamp
+	25, // 4: streamgate.api.v1.CardSale.created_at:type_name -> google.protobuf.Timestamp
+	25, // 5: streamgate.api.v1.CardSale.ended_at:type_name -> google.protobuf.Timestamp
+	25, // 6: streamgate.api.v1.CardOrder.created_at:type_name -> google.protobuf.Timestamp
+	8,  // 7: streamgate.api.v1.CardOrder.membership:type_name -> streamgate.api.v1.Membership
+	25, // 8: streamgate.api.v1.CardOrder.cancelled_at:type_name -> google.protobuf.Timestamp
+	25, // 9: streamgate.api.v1.CardOrder.withdrawn_at:type_name -> google.protobuf.Timestamp
+	7,  // 10: streamgate.api.v1.CardOrder.entries:type_name -> streamgate.api.v1.CardOrderEntry
+	25, // 11: streamgate.api.v1.CardOrderEntry.time:type_name -> google.protobuf.Timestamp
+	25, // 12: streamgate.api.v1.Membership.paid_until:type_name -> google.protobuf.Timestamp
+	2,  // 13: streamgate.api.v1.UpdateCardsRequest.changes:type_name -> streamgate.api.v1.CardOptionChanges
+	26, // 14: streamgate.api.v1.UpdateCardsRequest.update_mask:type_name -> google.protobuf.FieldMask
+	4,  // 15: streamgate.api.v1.ListCardSalesResponse.card_sales:type_name -> streamgate.api.v1.CardSale
+	5,  // 16: streamgate.api.v1.ListCardSalesResponse.members:type_name -> streamgate.api.v1.CardMembers
+	26, // 17: streamgate.api.v1.ListCardOrdersRequest.fields:type_name -> google.protobuf.FieldMask
+	6,  // 18: streamgate.api.v1.ListCardOrdersResponse.card_orders:type_name -> streamgate.api.v1.CardOrder
+	9,  // 19: streamgate.api.v1.CardService.GetCards:input_type -> streamgate.api.v1.GetCardsRequest
+	10, // 20: streamgate.api.v1.CardService.ConnectCards:input_type -> streamgate.api.v1.ConnectCardsRequest
+	11, // 21: streamgate.api.v1.CardService.UpdateCards:input_type -> streamgate.api.v1.UpdateCardsRequest
+	12, // 22: streamgate.api.v1.CardService.DisconnectCards:input_type -> streamgate.api.v1.DisconnectCardsRequest
+	13, // 23: streamgate.api.v1.CardService.ListCardSales:input_type -> streamgate.api.v1.ListCardSalesRequest
+	15, // 24: streamgate.api.v1.CardService.SellByCard:input_type -> streamgate.api.v1.SellByCardRequest
+	16, // 25: streamgate.api.v1.CardService.EndCardSale:input_type -> streamgate.api.v1.EndCardSaleRequest
+	17, // 26: streamgate.api.v1.CardService.ListCardOrders:input_type -> streamgate.api.v1.ListCardOrdersRequest
+	19, // 27: streamgate.api.v1.CardService.RefundCardOrder:input_type -> streamgate.api.v1.RefundCardOrderRequest
+	20, // 28: streamgate.api.v1.CardService.SettleCardOrder:input_type -> streamgate.api.v1.SettleCardOrderRequest
+	21, // 29: streamgate.api.v1.CardService.StopRenewingCardOrder:input_type -> streamgate.api.v1.StopRenewingCardOrderRequest
+	23, // 30: streamgate.api.v1.CardService.StopRenewals:input_type -> streamgate.api.v1.StopRenewalsRequest
+	22, // 31: streamgate.api.v1.CardService.DismissCardOrder:input_type -> streamgate.api.v1.DismissCardOrderRequest
+	0,  // 32: streamgate.api.v1.CardService.GetCards:output_type -> streamgate.api.v1.Cards
+	0,  // 33: streamgate.api.v1.CardService.ConnectCards:output_type -> streamgate.api.v1.Cards
+	0,  // 34: streamgate.api.v1.CardService.UpdateCards:output_type -> streamgate.api.v1.Cards
+	27, // 35: streamgate.api.v1.CardService.DisconnectCards:output_type -> google.protobuf.Empty
+	14, // 36: streamgate.api.v1.CardService.ListCardSales:output_type -> streamgate.api.v1.ListCardSalesResponse
+	4,  // 37: streamgate.api.v1.CardService.SellByCard:output_type -> streamgate.api.v1.CardSale
+	27, // 38: streamgate.api.v1.CardService.EndCardSale:output_type -> google.protobuf.Empty
+	18, // 39: streamgate.api.v1.CardService.ListCardOrders:output_type -> streamgate.api.v1.ListCardOrdersResponse
+	6,  // 40: streamgate.api.v1.CardService.RefundCardOrder:output_type -> streamgate.api.v1.CardOrder
+	6,  // 41: streamgate.api.v1.CardService.SettleCardOrder:output_type -> streamgate.api.v1.CardOrder
+	6,  // 42: streamgate.api.v1.CardService.StopRenewingCardOrder:output_type -> streamgate.api.v1.CardOrder
+	24, // 43: streamgate.api.v1.CardService.StopRenewals:output_type -> streamgate.api.v1.StopRenewalsResponse
+	6,  // 44: streamgate.api.v1.CardService.DismissCardOrder:output_type -> streamgate.api.v1.CardOrder
+	32, // [32:45] is the sub-list for method output_type
+	19, // [19:32] is the sub-list for method input_type
+	19, // [19:19] is the sub-list for extension type_name
+	19, // [19:19] is the sub-list for extension extendee
+	0,  // [0:19] is the sub-list for field type_name
 }
 
 func init() { file_streamgate_api_v1_card_proto_init() }
@@ -2297,16 +2376,16 @@ func file_streamgate_api_v1_card_proto_init() {
 	file_streamgate_api_v1_card_proto_msgTypes[3].OneofWrappers = []any{}
 	file_streamgate_api_v1_card_proto_msgTypes[4].OneofWrappers = []any{}
 	file_streamgate_api_v1_card_proto_msgTypes[6].OneofWrappers = []any{}
-	file_streamgate_api_v1_card_proto_msgTypes[7].OneofWrappers = []any{}
-	file_streamgate_api_v1_card_proto_msgTypes[13].OneofWrappers = []any{}
-	file_streamgate_api_v1_card_proto_msgTypes[17].OneofWrappers = []any{}
+	file_streamgate_api_v1_card_proto_msgTypes[8].OneofWrappers = []any{}
+	file_streamgate_api_v1_card_proto_msgTypes[14].OneofWrappers = []any{}
+	file_streamgate_api_v1_card_proto_msgTypes[18].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_card_proto_rawDesc), len(file_streamgate_api_v1_card_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   24,
+			NumMessages:   25,
 			NumExtensions: 0,
 			NumServices:   1,
 		},
