@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"os"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -101,6 +102,10 @@ func legalPages() map[string]string {
 func readLegalTexts(cmd *cobra.Command, changes map[string]any) error {
 	for page := range legalPages() {
 		flag, field := cmd.Flag(page+"-file"), strings.ReplaceAll(page, "-", "_")
+		link := cmd.Flag(page + "-url").Value.String()
+		if _, err := os.Stat(link); err == nil {
+			return kit.Usagef("--%s-url %s names a file: use --%s", page, link, flag.Name)
+		}
 		if !flag.Changed {
 			continue
 		}

@@ -165,7 +165,7 @@ func (f facts) checkCards(others []alert.Finding) alert.Finding {
 			"let its holders watch a video, or stop its renewals under Passes in the studio"})
 	}
 	if h.Problem != "" {
-		warnings = append(warnings, problem{h.Problem, "see the limits in docs/cards.md"})
+		warnings = append(warnings, problem{h.Problem, "see docs/cards.md"})
 	}
 	if h.Account.NoWebhook != "" {
 		warnings = append(warnings, problem{"renewals and refunds are found late, because Stripe sends no events (" + h.Account.NoWebhook + ")",

@@ -212,6 +212,9 @@ func TestCancellationOutlastsAnOutageAndFlagsAChargeMeanwhile(t *testing.T) {
 		w.wait(time.Minute)
 		w.wantMembership(her, model.MembershipEnding)
 		w.wantAttention(her, "charged_after_cancelling")
+		if !w.standingOf(her).WasCharged || len(w.outbox.toTeam) != 1 {
+			w.t.Errorf("she sees %+v, and the team is told %q", w.standingOf(her), w.outbox.toTeam)
+		}
 
 		w.act(w.cards.Refund, her)
 		w.wantAttention(her, "")
@@ -234,47 +237,29 @@ func TestUndoDuringAnOutageChangesNothing(t *testing.T) {
 	})
 }
 
-func TestWithdrawalTellsTheTeamAndRefundsNothing(t *testing.T) {
+func TestMistypedOrderNumberEndsNoOtherMembership(t *testing.T) {
 	simulate(t, setup{}, func(w *world) {
-		old := w.boughtAs(ida, cards.NewCheckout{Sale: w.sellForever()})
-		w.skip(20 * day)
-		her := w.member(ida)
-		w.act(w.cards.Dismiss, her) // the same address
-		_, err := w.cards.Ask(cards.Request{Email: ida, Withdraws: true}, "network")
-		w.wantRefusal(err, fault.NotFound, "no such form")
+		first, second := w.member(ida), w.member(ida)
+		w.ask(cards.Request{Email: ida, Details: second.id[:len(second.id)-1]})
 
-		w.allowWithdrawals()
-		w.ask(cards.Request{Email: ida, Withdraws: true})
-		w.wantAttention(old, "")
-		w.wantAttention(her, "withdrawal_unconfirmed")
-		w.wantMembership(her, model.MembershipEnding)
-		w.wantAccess(her, true)
-		if len(w.outbox.toTeam) != 1 || !strings.Contains(w.outbox.toTeam[0], her.id) {
-			w.t.Errorf("the team is told %q", w.outbox.toTeam)
+		w.wantMembership(first, model.MembershipActive)
+		w.wantMembership(second, model.MembershipActive)
+		if len(w.outbox.news) != 1 || w.outbox.news[0].Kind != mail.NothingToEnd || len(w.outbox.toTeam) != 1 {
+			w.t.Errorf("she is told %v, and the team %q", w.outbox.news, w.outbox.toTeam)
 		}
-
-		w.undo(her, true, false)
-		w.wantAttention(her, "")
-		w.wantMembership(her, model.MembershipActive)
-
-		w.ask(cards.Request{Email: ida, Withdraws: true, Details: "Order " + strings.ToUpper(old.id) + "."})
-		w.act(w.cards.Dismiss, old)
-		w.do(w.cards.Cancel(w.t.Context(), w.cards.Token(old.id), true))
-		w.wantAttention(old, "withdrawn")
-		w.wantAttention(her, "")
-		w.wantEvents(model.OrderWithdrawn, 2)
 	})
 }
 
-func TestTakingBackAWithdrawalKeepsAnEarlierCancellation(t *testing.T) {
+func TestGuardHoldsForLaterOrdersOfTheAddress(t *testing.T) {
 	simulate(t, setup{}, func(w *world) {
-		her := w.member(ida)
-		w.allowWithdrawals()
-		w.do(w.stripe.SetEnding(her.URL, true))
+		first := w.member(ida)
+		w.ask(cards.Request{Email: ida})
+		w.undo(first, false, true)
 
-		w.ask(cards.Request{Email: ida, Withdraws: true})
-		w.undo(her, true, true)
-		w.wantMembership(her, model.MembershipEnding)
+		next := w.member(ida)
+		w.ask(cards.Request{Email: ida})
+		w.wantMembership(next, model.MembershipActive)
+		w.wantNews(next, mail.ConfirmCancellation, 1)
 	})
 }
 

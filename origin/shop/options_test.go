@@ -109,6 +109,17 @@ func TestAccountThatLosesItsTermsIsReportedUntilConsentIsOff(t *testing.T) {
 	})
 }
 
+func TestSiteThatLosesItsTermsIsReportedAndSellsOn(t *testing.T) {
+	simulate(t, setup{}, func(w *world) {
+		w.setTerms("https://yard.example/terms")
+		w.must(w.setOptions(func(o *cards.Options) { o.Consent = true }))
+
+		w.setTerms("")
+		w.wantProblem("the site has no terms")
+		w.bought(w.sell(""))
+	})
+}
+
 func TestInvoicesAndTaxOnTop(t *testing.T) {
 	simulate(t, setup{}, func(w *world) {
 		monthly, once := w.sellOn(cards.Terms{Every: "month", TaxOnTop: true}), w.sellOn(cards.Terms{Tax: true})

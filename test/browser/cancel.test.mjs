@@ -206,6 +206,8 @@ step('a withdrawal reaches the seller, and can be taken back', async () => {
   await other.reads('Did you withdraw');
   await inspect(other.page, 'cancel-withdrawal');
   await other.press('Keep my purchase');
+  await other.reads('Should your membership renew too?');
+  await other.press('Resume for');
   await other.reads('Your membership continues');
   await page.getByText('needs attention').waitFor({ state: 'hidden' });
 });

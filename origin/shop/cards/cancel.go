@@ -58,8 +58,18 @@ func (s *Service) willBeCharged(o order) bool {
 // changesAnything reports whether a wish is more than a repetition.
 func (s *Service) changesAnything(o order, w wish) bool {
 	d := s.declarationOf(o.ID)
-	isNewWithdrawal := d.WithdrawnAt.IsZero() || (w.isConfirmed && !d.IsWithdrawalConfirmed)
+	isNewWithdrawal := d.WithdrawnAt.IsZero() || (w.isConfirmed && !d.IsWithdrawalConfirmed) || o.hasClosedWithdrawal(w.isConfirmed)
 	return s.willBeCharged(o) || (w.withdraws && isNewWithdrawal)
+}
+
+// hasClosedWithdrawal reports whether the team has marked a withdrawal as done, so that the next is a new one. The
+// customer can still confirm one that was closed for lack of that.
+func (o order) hasClosedWithdrawal(confirms bool) bool {
+	return slices.Contains(o.Dismissed, entitlement.Withdrawn) || (!confirms && slices.Contains(o.Dismissed, entitlement.WithdrawalUnconfirmed))
+}
+
+func isWithdrawal(kind entitlement.Attention) bool {
+	return kind == entitlement.Withdrawn || kind == entitlement.WithdrawalUnconfirmed
 }
 
 // declare carries out a wish. The order's pass must be locked. The email and the events come first, so that no crash
@@ -72,6 +82,11 @@ func (s *Service) declare(ctx context.Context, o order, w wish) error {
 		if err := s.tellAt(ctx, model.OrderCancelled, o, w.at); err != nil {
 			return err
 		}
+	}
+
+	if w.withdraws && o.hasClosedWithdrawal(w.isConfirmed) {
+		d.WithdrawnAt, d.IsWithdrawalConfirmed = time.Time{}, false
+		o.Dismissed = slices.DeleteFunc(slices.Clone(o.Dismissed), isWithdrawal)
 	}
 
 	news := mail.News{Kind: mail.Cancelled, At: w.at, IsConfirmed: w.isConfirmed}
@@ -98,10 +113,11 @@ func (s *Service) noteWithdrawal(ctx context.Context, o order, d *declaration, w
 	d.WithdrawnAt = w.at
 	s.tellTeam(fmt.Sprint("withdrawal ", o.ID, w.at.UnixMilli()), "A customer has withdrawn from a purchase",
 		fmt.Sprintf("A withdrawal from order %s (%s) was received on %s. Nothing has been refunded.\n\n"+
-			"The order is listed at the top of Passes in the studio, and by 'streamgate cards orders --attention'. "+
-			"Both say whether the customer has confirmed it.\n", o.ID, o.Amount, w.at.Format(time.RFC1123)))
+			"%s Both say whether the customer has confirmed it.\n", o.ID, o.Amount, w.at.Format(time.RFC1123), whereListed))
 	return s.tellAt(ctx, model.OrderWithdrawn, o, w.at)
 }
+
+const whereListed = "The order is listed at the top of Passes in the studio, and by 'streamgate cards orders --attention'."
 
 // tellTeam only logs a failure, because a full outbox must not hold up a cancellation.
 func (s *Service) tellTeam(id, subject, text string) {
@@ -151,18 +167,23 @@ func (s *Service) noteStopped(o order) error {
 
 	d.IsStopping = false
 	d.WasCharged = o.Money.ChargedAt.After(d.CancelledAt)
+	if d.WasCharged {
+		s.tellTeam("late charge "+o.Payment, "A member was charged after cancelling", fmt.Sprintf(
+			"Order %s was cancelled on %s, but Stripe could not be told before it charged %s. Refund that payment.\n\n%s\n",
+			o.ID, d.CancelledAt.Format(time.RFC1123), o.Amount, whereListed))
+	}
 	return s.storeDeclaration(o, d, false)
 }
 
-// undo takes back a withdrawal, or else a cancellation. The order's pass must be locked.
-func (s *Service) undo(ctx context.Context, o order, withdrawal, guard bool) error {
+// undo takes back any withdrawal. Unless onlyWithdrawal is set, it also resumes the renewals, which takes a step of its
+// own because the member may have cancelled as well. The order's pass must be locked.
+func (s *Service) undo(ctx context.Context, o order, onlyWithdrawal, guard bool) error {
 	was := s.declarationOf(o.ID)
 	d := was
 	d.UndoneAt, d.IsGuarded = s.now(), was.IsGuarded || guard
+	d.WithdrawnAt, d.IsWithdrawalConfirmed = time.Time{}, false
 
-	// A member who had cancelled before somebody withdrew must not be charged again.
-	resumes := !withdrawal || (!was.WithdrawnAt.IsZero() && was.CancelledAt.Equal(was.WithdrawnAt))
-	resumes = resumes && s.canResume(o)
+	resumes := !onlyWithdrawal && s.canResume(o)
 	if resumes {
 		if err := s.resume(ctx, o); err != nil {
 			return err
@@ -170,9 +191,6 @@ func (s *Service) undo(ctx context.Context, o order, withdrawal, guard bool) err
 		o, _ = s.orderWith(o.ID)
 		d.CancelledAt = time.Time{}
 		d.IsStopping, d.WasCharged = false, false
-	}
-	if withdrawal {
-		d.WithdrawnAt, d.IsWithdrawalConfirmed = time.Time{}, false
 	}
 
 	if resumes || !d.WithdrawnAt.Equal(was.WithdrawnAt) {
@@ -232,7 +250,7 @@ func (s *Service) resume(ctx context.Context, o order) error {
 func (s *Service) withDeclaration(o order, want entitlement.WantedOrder) entitlement.WantedOrder {
 	var kind entitlement.Attention
 	switch d := s.declarationOf(o.ID); {
-	case o.isReversed():
+	case o.isReversed() || (o.Every != "" && o.Payment == ""): // a trial has ended with its renewals
 		return want
 	case d.IsWithdrawalConfirmed:
 		kind = entitlement.Withdrawn

@@ -13,6 +13,7 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/origin/shop/cards/entitlement"
 	"github.com/streamgate/streamgate/origin/shop/mail"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
@@ -117,8 +118,9 @@ func (s *Service) answer(ctx context.Context, id string, r Request) error {
 		return s.answerWithoutOrder(id, r, all)
 	}
 
+	isGuarded := slices.ContainsFunc(all, func(o order) bool { return s.declarationOf(o.ID).IsGuarded })
 	for _, o := range meant {
-		apply := func(o order) error { return s.applyRequest(ctx, o, r) }
+		apply := func(o order) error { return s.applyRequest(ctx, o, r, isGuarded) }
 		if err := s.withOrder(ctx, o, apply); err != nil {
 			return err
 		}
@@ -144,7 +146,8 @@ func (s *Service) ordersOfAddress(email string) (out []order) {
 func (r Request) chooseFrom(all []order) []order {
 	fitting := slices.DeleteFunc(slices.Clone(all), func(o order) bool {
 		if r.Withdraws {
-			return o.isReversed()
+			isTrialThatIsOver := o.Every != "" && o.Payment == "" && o.Subscription.StopRenewing() == entitlement.GoOn
+			return o.isReversed() || isTrialThatIsOver
 		}
 		return !o.Subscription.Runs()
 	})
@@ -153,6 +156,9 @@ func (r Request) chooseFrom(all []order) []order {
 	if i := slices.IndexFunc(all, func(o order) bool { return strings.Contains(strings.ToLower(r.Details), o.ID) }); i >= 0 {
 		named := slices.DeleteFunc(fitting, func(o order) bool { return o.PassOrder != all[i].PassOrder })
 		return named[:min(len(named), 1)]
+	}
+	if isMistyped := strings.Contains(strings.ToLower(r.Details), orderPrefix); isMistyped && len(fitting) > 1 {
+		return nil // only one was meant
 	}
 	if !r.Withdraws || len(fitting) == 0 {
 		return fitting
@@ -166,10 +172,9 @@ func (r Request) chooseFrom(all []order) []order {
 }
 
 // applyRequest needs the order's pass to be locked.
-func (s *Service) applyRequest(ctx context.Context, o order, r Request) error {
+func (s *Service) applyRequest(ctx context.Context, o order, r Request, isGuarded bool) error {
 	w := wish{withdraws: r.Withdraws, at: r.At}
 	isNews := s.changesAnything(o, w)
-	isGuarded := slices.ContainsFunc(s.ordersOf(o.PassOrder), func(o order) bool { return s.declarationOf(o.ID).IsGuarded })
 
 	switch {
 	case s.declarationOf(o.ID).UndoneAt.After(r.At): // this is a retry, and the customer has answered already
@@ -206,7 +211,7 @@ func (s *Service) answerWithoutOrder(id string, r Request, all []order) error {
 		what = "withdraw from a purchase"
 	}
 	s.tellTeam("request "+id, "A request to "+what+" matches no order", fmt.Sprintf(
-		"On %s, somebody asked to %s. No order fits the address, so nothing has changed. They may have paid with another.\n\n"+
+		"On %s, somebody asked to %s. No order fits the address or the number, so nothing has changed. Either may be mistyped.\n\n"+
 			"Address: %s\nDetails: %s\n\nAnybody can fill in the form, so check this before you act on it.\n",
 		r.At.Format(time.RFC1123), what, r.Email, r.Details))
 	return nil

@@ -41,6 +41,7 @@ type Standing struct {
 	WithdrawnAt time.Time `json:"withdrawn_at,omitzero"`
 	// IsUnconfirmed is true if either has come from the form, and so perhaps from a stranger.
 	IsUnconfirmed bool `json:"unconfirmed,omitempty"`
+	WasCharged    bool `json:"charged_after_cancelling,omitempty"`
 	CanResume     bool `json:"can_resume,omitempty"`
 	CanRejoin     bool `json:"can_rejoin,omitempty"`
 }
@@ -84,6 +85,10 @@ func (s *Service) Standing(token string) (Standing, error) {
 		IsRefunded: o.isReversed(), Membership: s.membershipOf(o), Renews: s.willBeCharged(o), WithdrawnAt: d.WithdrawnAt,
 		CanResume: s.canResume(o), CanRejoin: s.canRejoin(o)}
 	out.IsUnconfirmed = !d.WithdrawnAt.IsZero() && !d.IsWithdrawalConfirmed
+	out.WasCharged = d.WasCharged
+	if o.hasClosedWithdrawal(true) {
+		out.WithdrawnAt = time.Time{}
+	}
 	if !out.Renews && !d.CancelledAt.IsZero() {
 		out.CancelledAt = d.CancelledAt
 		out.IsUnconfirmed = out.IsUnconfirmed || (d.WithdrawnAt.IsZero() && !d.IsCancellationConfirmed)
@@ -112,8 +117,8 @@ func (s *Service) Cancel(ctx context.Context, token string, withdraws bool) erro
 	}))
 }
 
-// Undo takes back the withdrawal of a token's order, or else its cancellation. With guard, later requests from the form
-// need a confirmation. It fails with Conflict if the membership has ended meanwhile.
+// Undo takes back the withdrawal of a token's order, and unless withdrawal is set, its cancellation too. With guard,
+// later requests from the form need a confirmation. It fails with Conflict if the membership has ended meanwhile.
 func (s *Service) Undo(ctx context.Context, token string, withdrawal, guard bool) error {
 	const op = "origin/shop/cards.Undo"
 	o, err := s.takeUndo(token)

@@ -253,5 +253,8 @@ func (s *Service) now() time.Time {
 	return time.Now()
 }
 
+// orderPrefix begins the id of each order.
+const orderPrefix = "card-"
+
 // newID returns an id with 100 random bits.
 func newID(prefix string) string { return prefix + strings.ToLower(rand.Text()[:20]) }

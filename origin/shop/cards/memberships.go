@@ -146,7 +146,9 @@ func (s *Service) membershipOf(o order) *model.Membership {
 
 // Membership returns the membership that pays for the pass of an order; nil if none does.
 func (s *Service) Membership(pass passes.Order) *model.Membership {
-	return s.membershipOf(current(s.paidOrdersOf(s.passOrderOf(pass)), s.now()))
+	o := current(s.paidOrdersOf(s.passOrderOf(pass)), s.now())
+	o.Subscription.IsEnding = o.Subscription.IsEnding || s.declarationOf(o.ID).IsStopping // she was told that it is
+	return s.membershipOf(o)
 }
 
 // MembershipIn returns the membership that pays for a wallet's pass of a collection; nil if none does.

@@ -13,6 +13,7 @@ import (
 	"github.com/streamgate/streamgate/origin/shop/cards/entitlement"
 	"github.com/streamgate/streamgate/origin/shop/cards/money"
 	"github.com/streamgate/streamgate/origin/shop/cards/stripe"
+	"github.com/streamgate/streamgate/origin/shop/mail"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 	"github.com/streamgate/streamgate/origin/shop/passes/adoption"
 )
@@ -253,6 +254,12 @@ func (st *settlement) tellNews(ctx context.Context) (err error) {
 	what, isNews := events[st.order.State]
 	if err != nil || !isNews || st.order.State == st.was.State {
 		return err
+	}
+
+	if what == model.OrderRefunded && !st.declarationOf(st.order.ID).WithdrawnAt.IsZero() {
+		if err := st.sendNews(st.order, mail.News{Kind: mail.Refunded, At: st.order.Money.RefundedAt}); err != nil {
+			return err
+		}
 	}
 	return st.tell(ctx, what, st.order)
 }

@@ -45,6 +45,7 @@ type Status struct {
 // Status asks neither Stripe nor a provider.
 func (s *Service) Status() Status {
 	options, sendsMail := s.currentOptions(), s.sendsMail()
+	lacksTerms := options.Consent && s.termsURL() == ""
 
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -61,6 +62,9 @@ func (s *Service) Status() Status {
 	shown := s.account.Account
 	out.Account, out.Options, out.SendsMail = &shown, &options, sendsMail
 	problems := s.listProblems()
+	if lacksTerms {
+		problems = append(problems, whileWithoutTerms)
+	}
 	out.Problems = len(problems)
 	out.Problem = strings.Join(problems[:min(len(problems), problemsShown)], "; ")
 	if s.isUnread() {
@@ -74,6 +78,8 @@ func (s *Service) Status() Status {
 	}
 	return out
 }
+
+const whileWithoutTerms = "the site has no terms, so buyers accept Stripe's sentence instead of yours: add terms under Site, or turn consent off"
 
 const whileUnread = "Until Stripe can be read, members are still charged but their passes run out. If the key is the cause, an owner replaces it"
 

@@ -40,6 +40,7 @@ var rankOf = map[kind]rank{
 	kind(ConfirmCancellation): againRank,
 	kind(ConfirmWithdrawal):   againRank,
 	kind(NothingToEnd):        againRank,
+	kind(Refunded):            buyerRank,
 	kind(TrialEnds):           buyerRank,
 	kind(YearlyNotice):        listRank,
 

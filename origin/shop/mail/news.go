@@ -18,6 +18,7 @@ const (
 	Undone              NewsKind = "undone"
 	ConfirmCancellation NewsKind = "confirm cancellation" // nothing has changed yet
 	ConfirmWithdrawal   NewsKind = "confirm withdrawal"
+	Refunded            NewsKind = "refunded" // after a withdrawal
 	NothingToEnd        NewsKind = "nothing to end"
 	TrialEnds           NewsKind = "trial ends"
 	YearlyNotice        NewsKind = "yearly notice"
@@ -61,8 +62,14 @@ func (o *Outbox) writeNews(l *letter, p passes.Purchase, news News) (obsolete st
 	case Withdrawn:
 		l.writeWithdrawn(p.PassName, news, m != nil, withdrawalPage)
 	case Undone:
-		l.subject = l.say("Your order continues: {pass}", "{pass}", p.PassName)
+		l.subject = l.say("The request was taken back: {pass}", "{pass}", p.PassName)
 		l.add("On {time}, the request to end your order of “{pass}” was taken back.", "{time}", at, "{pass}", p.PassName)
+		if m != nil && m.State == model.MembershipEnding {
+			l.addLink(cancelPage, "The membership does not renew until you resume it here:")
+		}
+	case Refunded:
+		l.subject = l.say("We have refunded your payment: {pass}", "{pass}", p.PassName)
+		l.add("We have refunded your payment for “{pass}” to your card. Your bank may take ten days to show it.", "{pass}", p.PassName)
 	case ConfirmCancellation:
 		l.subject = l.say("Confirm your cancellation: {pass}", "{pass}", p.PassName)
 		l.writeUnconfirmed(p.PassName, at, cancelPage)

@@ -93,7 +93,7 @@ func (o *Outbox) Notify(notices ...Notice) error {
 	return o.store(added...)
 }
 
-// TellTeam is Notify for the addresses that get the site's alerts, or else for its contact address.
+// TellTeam is Notify for the addresses that get the site's alerts, or else for its contact address, or else for the sender.
 func (o *Outbox) TellTeam(id, subject, text string) error {
 	var team []string
 	if o.cfg.Team != nil {
@@ -101,6 +101,10 @@ func (o *Outbox) TellTeam(id, subject, text string) error {
 	}
 	if contact := o.cfg.Brand().ContactEmail(); len(team) == 0 && contact != "" {
 		team = []string{contact}
+	}
+
+	if server := o.relay(); len(team) == 0 && server != nil {
+		team = []string{server.Sender()}
 	}
 
 	var all []Notice

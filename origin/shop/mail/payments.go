@@ -103,7 +103,7 @@ func (l *letter) writeSmallPrint(paid Payment, terms string) {
 		l.add("At the checkout, you agreed: “{text}”", "{text}", markdownLink.ReplaceAllString(paid.Consent, "$1 <$2>"))
 	}
 	if link := l.brand.Footer.Withdraw; link != "" {
-		l.addLink(link, "To withdraw from this purchase, go to:")
+		l.addLink(link, "If you have a right to withdraw from this purchase, you can use it here:")
 	}
 
 	if link := l.brand.Terms(); link != "" {

@@ -8826,6 +8826,7 @@ export interface components {
             withdrawn_at?: string;
             /** @description the request has come from the form, and so perhaps from a stranger */
             unconfirmed?: boolean;
+            charged_after_cancelling?: boolean;
             can_resume?: boolean;
             can_rejoin?: boolean;
         };
@@ -16801,7 +16802,7 @@ export interface operations {
                 "application/json": {
                     /** @description from the fragment of an email's link, or an account's cancel_token */
                     token: string;
-                    /** @description take back the withdrawal */
+                    /** @description take back only the withdrawal, and restart no payments */
                     withdraw?: boolean;
                     /** @description later requests from the form need a confirmation */
                     not_mine?: boolean;

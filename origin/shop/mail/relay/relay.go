@@ -75,6 +75,9 @@ func New(o conf.Origin) (*Relay, error) {
 	return r, nil
 }
 
+// Sender returns the address that messages come from.
+func (r *Relay) Sender() string { return r.from.Address }
+
 // Domain returns that of the sender's address.
 func (r *Relay) Domain() string { return r.from.Address[strings.LastIndexByte(r.from.Address, '@')+1:] }
 

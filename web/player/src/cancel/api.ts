@@ -21,6 +21,7 @@ export interface Standing {
   withdrawn_at?: string;
   /** The request may be a stranger's. */
   unconfirmed?: boolean;
+  charged_after_cancelling?: boolean;
   can_resume?: boolean;
   can_rejoin?: boolean;
 }
@@ -36,9 +37,14 @@ export const call = <T>(verb: string, body: object): Promise<T> =>
 export const timeText = (at: string): string =>
   new Date(at).toLocaleString(spoken(), { dateStyle: 'long', timeStyle: 'long' });
 
+/** The footer links a form only while it works. */
+export const isOffered = (path: string): boolean => !!document.querySelector(`footer a[href$="${path}"]`);
+
 export function explain(e: unknown): string {
   if (!(e instanceof Problem) || e.status >= 500) return words(e);
   if (e.status === 429) return t('There were too many attempts. Try again later, or contact us.');
+
+  if (e.status === 404) return t('This link is incomplete or was replaced');
 
   const byField: Record<string, string> = {
     '/mail': t('Enter your email address.'),

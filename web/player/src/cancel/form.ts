@@ -1,24 +1,26 @@
 // The forms at /cancel and /withdraw, which need no sign-in. They say the same for every address.
 import { emailForm } from '../account/code';
+import { Problem } from '../api/api';
 import { choices, note, secondary, show, toAccountPage, view } from '../claim/view';
 import { t } from '../lang';
 import { make } from '../ui/dom';
 import { facts } from '../ui/facts';
-import { call, explain, timeText, withdraws } from './api';
+import { call, explain, isOffered, timeText, withdraws } from './api';
 
 // One element for the whole visit, so that an error does not delete what was typed.
 const details = make('input', { id: 'details', maxlength: '200', autocomplete: 'off', dir: 'auto' });
 
 const title = (): string => (withdraws ? t('Withdraw from a purchase') : t('Cancel a membership'));
 
-/** The footer links the form only while it works. */
-const isOffered = (): boolean => !!document.querySelector(`footer a[href$="${location.pathname}"]`);
+function showNotOffered(): void {
+  const text = t('This form is not available here. Use your account or the link in your emails, or contact us.');
+  show('none', title(), note(text), choices([toAccountPage]));
+}
 
 export function showForm(): void {
   document.title = `${title()} · ${document.querySelector('.name')?.textContent ?? ''}`;
-  if (!isOffered()) {
-    const text = t('This form is not available here. Use your account or the link in your emails, or contact us.');
-    show('none', title(), note(text), choices([toAccountPage]));
+  if (!isOffered(location.pathname)) {
+    showNotOffered();
     return;
   }
 
@@ -27,7 +29,7 @@ export function showForm(): void {
   form.lastElementChild?.before(
     make('label', { for: 'details' }, t('Order number or name on the card (optional)')),
     details,
-    make('small', {}, t('An order number picks one of several orders. A name helps if the address was mistyped.')),
+    make('small', {}, t('Without an order number, it covers all that fit. A name helps if the address was mistyped.')),
   );
 
   const about = withdraws
@@ -43,6 +45,8 @@ async function send(mail: string): Promise<void> {
     const request = { mail, details: details.value, withdraw: withdraws };
     showReceived(mail, (await call<{ received_at: string }>('', request)).received_at);
   } catch (e) {
+    if (e instanceof Problem && e.status === 404) return showNotOffered();
+
     view.problem = explain(e);
     showForm();
   }

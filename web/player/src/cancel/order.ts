@@ -1,6 +1,5 @@
 // The page of one order, whose token is in an email or in the customer's account. Only a button changes anything, so a
 // mail scanner can open it.
-import { Problem } from '../api/api';
 import { goToStripe } from '../claim/checkout';
 import { whenAvailable } from '../claim/retry';
 import { choices, note, secondary, show, view } from '../claim/view';
@@ -10,7 +9,7 @@ import { dayOf, type Membership, membershipText } from '../pass/price';
 import type { Choice } from '../ui/choice';
 import { make } from '../ui/dom';
 import { facts } from '../ui/facts';
-import { call, explain, type Standing, timeText, withdraws } from './api';
+import { call, explain, isOffered, type Standing, timeText, withdraws } from './api';
 import { showForm } from './form';
 
 /** Without what mail programs and people append to a link. */
@@ -77,7 +76,18 @@ function askToCancel(s: Standing, m: Membership): void {
   );
 }
 
-function showCancelled(s: Standing, m: Membership): void {
+function remarksOn(s: Standing, isReplaced: boolean): string[] {
+  const remarks = [
+    s.charged_after_cancelling && t('Your card was charged once more by mistake. We will refund that payment.'),
+    s.can_rejoin && t('It has ended, but you keep your pass and your price if you enter your card again.'),
+    s.withdrawn_at && (s.can_resume || s.can_rejoin) && t('Continuing also takes back the withdrawal.'),
+    isReplaced && isOffered('/cancel') && t('To cancel the new plan, use the link at the end of this page.'),
+  ];
+  return remarks.filter((text) => typeof text === 'string' && text !== '') as string[];
+}
+
+/** `wasKept` says that a withdrawal was just taken back, which by itself restarts no payments. */
+function showCancelled(s: Standing, m: Membership, wasKept = false): void {
   const price = { price: priceText(m) };
   const isReplaced = m.reason === 'replaced';
   let way: Choice = { label: t('See all plans'), action: 'plans', href: `/buy?sale=${s.sale}`, run: () => undefined };
@@ -85,21 +95,19 @@ function showCancelled(s: Standing, m: Membership): void {
   if (s.can_rejoin) way = { label: t('Rejoin for {price}', price), action: 'rejoin', run: rejoin(s) };
 
   const canUndo = s.can_resume || s.can_rejoin;
+  const title = wasKept && canUndo ? t('Should your membership renew too?') : t('Your membership is cancelled');
   show(
     'in',
-    isReplaced ? t('This plan was replaced by another') : t('Your membership is cancelled'),
+    isReplaced ? t('This plan was replaced by another') : title,
     facts([
       [t('Membership'), s.pass_name],
       [t('Cancelled'), s.cancelled_at && timeText(s.cancelled_at)],
       [t('Watch until'), m.state !== 'past_due' && lastDay(m)],
       [t('Further payments'), !isReplaced && t('None')],
     ]),
-    ...(s.can_rejoin
-      ? [note(t('It has ended, but you keep your pass and your price if you enter your card again.'))]
-      : []),
+    ...remarksOn(s, isReplaced).map((text) => note(text)),
     ...(canUndo ? guard(s) : []),
-    ...(isReplaced ? [note(t('To cancel the new plan, use the link at the end of this page.'))] : []),
-    (canUndo && s.unconfirmed ? choices : secondary)(isReplaced ? [] : [way]),
+    (canUndo && (s.unconfirmed || wasKept) ? choices : secondary)(isReplaced ? [] : [way]),
   );
 }
 
@@ -136,7 +144,7 @@ function showUndone(s: Standing): void {
   const m = s.membership;
   if (!m) show('in', t('Your purchase stays yours'), note(s.pass_name));
   else if (s.renews) show('in', t('Your membership continues'), note(membershipText(m, undefined)));
-  else showCancelled(s, m);
+  else showCancelled(s, m, true);
 }
 
 export async function startCancelling(): Promise<void> {
@@ -148,8 +156,7 @@ export async function startCancelling(): Promise<void> {
   try {
     showOrder(await whenAvailable(read));
   } catch (e) {
-    const isGone = e instanceof Problem && e.status === 404;
-    view.problem = isGone ? t('This link is incomplete or was replaced') : explain(e);
+    view.problem = explain(e);
     showForm();
   }
 }
