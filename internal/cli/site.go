@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"net/url"
 	"os"
 	"strings"
 
@@ -26,7 +27,7 @@ func siteCmd(d Deps, api *kit.API) *cobra.Command {
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			return api.With(func(c *client.Client) error { return showSite(cmd, d, api, c) })
 		}}
-	parent.AddCommand(siteSetCmd(d, api), show, ifBuilt(d.ChangeDomain != nil, siteDomainCmd(d, api)))
+	parent.AddCommand(siteSetCmd(d, api), show, sitePreviewCmd(api), ifBuilt(d.ChangeDomain != nil, siteDomainCmd(d, api)))
 	return parent
 }
 
@@ -44,6 +45,9 @@ operator's site.* setting applies again.`,
 		"terms-url":        "`URL` of your terms",
 		"privacy-url":      "`URL` of your privacy policy",
 		"legal-notice-url": "`URL` of your legal notice",
+
+		"purchase-email-text": "your own `TEXT` in the email that confirms a payment by card",
+		"link-email-text":     "your own `TEXT` in the emails with claim links that you send",
 	} {
 		texts[flag] = cmd.Flags().String(flag, "", usage)
 	}
@@ -90,6 +94,28 @@ operator's site.* setting applies again.`,
 			return showSite(cmd, d, api, c)
 		})
 	}
+	return cmd
+}
+
+func sitePreviewCmd(api *kit.API) *cobra.Command {
+	params := url.Values{}
+	cmd := &cobra.Command{Use: "preview-email purchase|membership|link", Args: cobra.ExactArgs(1),
+		Short:   "Print an email with your own text, as a customer would get it",
+		Example: "  streamgate site preview-email link --language de",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			var email map[string]any
+			path := client.Path("/v1/site/emails/%s", args[0]) + "?" + params.Encode()
+			if err := api.Call(cmd.Context(), http.MethodGet, path, nil, &email); err != nil {
+				return err
+			}
+
+			lines := strings.Split(fmt.Sprintf("Subject: %v\n\n%v", email["subject"], email["text"]), "\n")
+			for i, line := range lines {
+				lines[i] = kit.Printable(line)
+			}
+			return api.Print(email, strings.TrimSpace(strings.Join(lines, "\n")))
+		}}
+	cmd.Flags().Var(kit.Param(params, "language"), "language", "`LANGUAGE`: en, de, es, fr, ja, pt or zh (default: the site's)")
 	return cmd
 }
 
@@ -152,8 +178,10 @@ func showSite(cmd *cobra.Command, d Deps, api *kit.API, c *client.Client) error 
 	if err := json.Unmarshal(raw, &site); err != nil {
 		return err
 	}
+
+	const fields = "name logo_url accent about contact terms_url privacy_url legal_notice_url home_url purchase_email link_email"
 	table := kit.NewTable(d.Out)
-	for _, field := range strings.Fields("name logo_url accent about contact terms_url privacy_url legal_notice_url home_url") {
+	for _, field := range strings.Fields(fields) {
 		name := strings.TrimSuffix(field, "_url")
 		value, _ := site[field].(string)
 		if text, _ := site[name+"_text"].(string); value == "" && text != "" {

@@ -14,6 +14,7 @@ type Storefront struct {
 	Logo    []byte `json:"logo,omitempty"`
 	LegalLinks
 	LegalTexts // edges get none
+	EmailTexts // nor of these
 	// Footer is set only for edges. Release 0.5 sends none.
 	Footer Footer `json:"footer,omitzero"`
 	// SharpThumbnails makes the frame of a gated video its public poster, instead of the blurred one. Each origin
@@ -35,6 +36,12 @@ type LegalTexts struct {
 	TermsText       string `json:"terms_text,omitempty"`
 	PrivacyText     string `json:"privacy_text,omitempty"`
 	LegalNoticeText string `json:"legal_notice_text,omitempty"`
+}
+
+// EmailTexts are the creator's own paragraphs in emails to customers.
+type EmailTexts struct {
+	PurchaseEmailText string `json:"purchase_email_text,omitempty"` // in the confirmation of a payment by card
+	LinkEmailText     string `json:"link_email_text,omitempty"`     // with a link that the creator sends
 }
 
 // The paths of an origin's pages that footers link.

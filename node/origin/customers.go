@@ -9,10 +9,20 @@ import (
 	"github.com/streamgate/streamgate/origin/shop/loss"
 )
 
-// buildCustomers builds the list of customers. The passes must be built first.
+// buildCustomers builds the list of customers. The passes, the sales by card and the email accounts must be built first.
 func (r *role) buildCustomers(labels *label.Store) (*customers.Directory, error) {
 	cfg := customers.Config{Index: cluster{r}, Gated: r.gatedPasses, Names: labels, Viewings: r.stream.viewings,
-		Collections: customers.CollectionsOf(r.passes), Title: r.catalog.Title, Log: r.Log.Named("customers")}
+		Collections: customers.CollectionsOf(r.passes), Title: r.catalog.Title, Log: r.Log.Named("customers"), Events: r.stream.events}
+	if r.passes != nil {
+		cfg.StrandedAt = r.passes.Buyers.StrandedAt
+	}
+	if r.cards != nil {
+		cfg.Cards = r.cards
+	}
+	if r.logins != nil {
+		cfg.Logins = r.logins
+	}
+
 	d, err := customers.New(cfg)
 	if err == nil {
 		r.parts.AddService("holders for the list of customers", d.Run)

@@ -46,6 +46,7 @@ func (r *role) buildMail() (err error) {
 		TokenOf:    func(order string) string { return r.cards.Token(order) },
 		Team:       func() []string { return r.monitor.Recipients().Addresses },
 		TermsText:  r.termsText,
+		OwnTexts:   func() model.EmailTexts { return r.catalog.Storefront().EmailTexts },
 		Brand:      func() brand.Brand { return look().Brand },
 		PublicURL:  strings.TrimSuffix(o.PublicURL, "/"), Log: r.Log.Named("mail")}
 	if r.passes != nil {

@@ -49,6 +49,7 @@ import (
 	"github.com/streamgate/streamgate/origin/media/texttrack"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/rest/resttest"
+	"github.com/streamgate/streamgate/origin/shop/customers"
 	"github.com/streamgate/streamgate/origin/shop/label"
 	"github.com/streamgate/streamgate/origin/shop/loss"
 	"github.com/streamgate/streamgate/origin/shop/mail"
@@ -152,15 +153,16 @@ func (w *origin) serve(db *kv.DB, m *rest.Metrics, cl cluster) {
 	labels := label.NewStore(db)
 	collections := w.passes(db, labels)
 	w.claims = collections.Claims
-	directory := w.customers(db, cl, collections, labels)
 	byCard := w.cards(db, collections)
+	logins := w.logins(db, collections)
+	directory := w.customers(db, customers.Config{Collections: customers.CollectionsOf(collections), Index: cl, Names: labels,
+		Cards: byCard, Logins: logins})
 	losses := &loss.Counter{Videos: w.catalog.Promised, SeriesGate: allSeries.Gate, ParseGate: parseGate, Customers: directory.Current,
 		Passes: collections, Cards: byCard}
 	w.money = moneygrant.New(moneygrant.Config{Accounts: w.accounts, Catalog: w.catalog, Videos: w.videos, Passes: collections, Cards: byCard}, db)
 	traces, err := leaks.New(leaks.Config{Dir: t.TempDir(), Catalog: w.catalog, Room: w.uploads.Room, Log: zap.NewNop()})
 	must(t, err)
 	outbox := w.outbox(db, collections)
-	logins := w.logins(db, collections)
 	server, err := api.New(api.Config{
 		Listener: l, TLS: certs.Public(), Token: token, Origins: []string{"https://studio.example"}, ReadGate: readGate, Streams: 2, MaxArchiveBytes: 1 << 20,
 		Ingest:      []string{"rtmps://origin.example:1936/live"},

@@ -13,17 +13,18 @@ import (
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/origin/events/viewing"
 	"github.com/streamgate/streamgate/origin/shop/customers"
-	"github.com/streamgate/streamgate/origin/shop/label"
-	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
 // customers builds a list that is never complete, as if no watcher answered.
-func (w *origin) customers(db *kv.DB, cl cluster, collections *passes.Service, labels *label.Store) *customers.Directory {
+func (w *origin) customers(db *kv.DB, cfg customers.Config) *customers.Directory {
 	var err error
 	w.viewings, err = viewing.Open(db, w.events, w.catalog, nil)
 	must(w.t, err)
-	d, err := customers.New(customers.Config{Collections: customers.CollectionsOf(collections), Index: cl, Names: labels, Viewings: w.viewings,
-		Gated: func(context.Context) ([]model.TokenRef, bool) { return nil, false }, Title: w.catalog.Title, Log: zap.NewNop()})
+
+	cfg.Viewings, cfg.Events = w.viewings, w.events
+	cfg.Gated = func(context.Context) ([]model.TokenRef, bool) { return nil, false }
+	cfg.Title, cfg.Log = w.catalog.Title, zap.NewNop()
+	d, err := customers.New(cfg)
 	must(w.t, err)
 	return d
 }
@@ -82,7 +83,7 @@ func TestExportFollowsTheFiltersAndKeepsFormulasText(t *testing.T) {
 	if audit := string(w.want(200, nil, "GET", "/v1/audit?action=customers.export", "").Bytes); !strings.Contains(audit, `"customers":"2"`) {
 		t.Errorf("audit log: %s", audit)
 	}
-	for _, query := range []string{"state=gone", "watched=1", "order=age", "pass=crew", "name=zoe"} {
+	for _, query := range []string{"state=gone", "watched=1", "order=age", "pass=crew", "name=zoe", "payment=late"} {
 		w.want(400, nil, "GET", "/v1/customers?"+query, "")
 	}
 }
@@ -98,4 +99,34 @@ func TestPlaysInTheLibraryNeedSessionsRead(t *testing.T) {
 	_, key := w.key(`{"name":"site","scopes":["videos:read"]}`)
 	w.by(key, 403, "GET", "/v1/videos?plays_days=28", "")
 	w.by(key, 403, "GET", "/v1/customers", "")
+}
+
+func TestHistoryHasDevicesAndRefusalsUntilTheCustomerIsErased(t *testing.T) {
+	w := openWithEmailLogin(t)
+	w.link(`{"order_id":"1","mail":"` + ida + `","deliver":"email"}`)
+	w.enterCode([]string{"User-Agent", "Mozilla/5.0 (iPhone) Safari/604.1"}, ida)
+
+	var list struct {
+		Customers []struct{ Wallets []model.Wallet }
+	}
+	w.want(200, &list, "GET", "/v1/customers", "")
+	account := list.Customers[0].Wallets[0]
+	var v model.Video
+	w.want(201, &v, "POST", "/v1/videos", `{"title":"Ribs"}`)
+	refusal := model.Event{Key: "refusal", Type: model.AccessDenied, Time: time.Now(), Video: v.ID, Wallet: account}
+	_, err := w.events.Report(t.Context(), "edge-1", []model.Event{refusal})
+	must(t, err)
+
+	want := func(isThere bool) {
+		t.Helper()
+		body := string(w.want(200, nil, "GET", "/v1/customers/"+account.String(), "").Bytes)
+		for _, part := range []string{`"kind":"signed_in"`, `"system":"iPhone"`, `"kind":"refused"`, `"title":"Ribs"`} {
+			if strings.Contains(body, part) != isThere {
+				t.Errorf("%s should be there: %v\n%s", part, isThere, body)
+			}
+		}
+	}
+	want(true)
+	w.want(200, nil, "DELETE", "/v1/events?wallet="+account.String(), "")
+	want(false)
 }

@@ -23,6 +23,7 @@ func (w *origin) outbox(db *kv.DB, orders *passes.Service) *mail.Outbox {
 	must(w.t, err)
 	o, err := mail.Open(mail.Config{DB: db, Relay: server, DailyLimit: 100, Buyers: orders.Buyers, Backs: func(account.Maker) bool { return true },
 		Membership: func(passes.Order) *model.Membership { return nil },
+		OwnTexts:   func() model.EmailTexts { return w.catalog.Storefront().EmailTexts },
 		Brand:      func() brand.Brand { return brand.Brand{} }, PublicURL: "https://yard.example", Log: zap.NewNop()})
 	must(w.t, err)
 	return o
@@ -114,4 +115,18 @@ func TestRepeatedRequestForAnErasedOrderSendsNoEmail(t *testing.T) {
 	if got := w.mailed(); len(got) != 0 {
 		t.Errorf("emails for %q", got)
 	}
+}
+
+func TestOwnTextIsTidiedLimitedAndPreviewed(t *testing.T) {
+	w := open(t, cluster{})
+	w.want(200, nil, "PATCH", "/v1/site", `{"purchase_email_text":"`+strings.Repeat("ü", 1000)+`"}`)
+	w.wantProblem(400, "/link_email_text", "PATCH", "/v1/site", `{"link_email_text":"`+strings.Repeat("a", 1001)+`"}`)
+	w.want(200, nil, "PATCH", "/v1/site", `{"link_email_text":" We have\r\nmoved.\u001b\n"}`)
+
+	w.wantProblem(200, `Hallo Alex,\n\nWe have\nmoved.\n\nDein`, "GET", "/v1/site/emails/link?language=de", "")
+	w.wantProblem(400, "language", "GET", "/v1/site/emails/link?language=tlh", "")
+	w.wantProblem(404, "want purchase", "GET", "/v1/site/emails/code", "")
+
+	w.want(200, nil, "PATCH", "/v1/site", `{"link_email_text":null}`)
+	w.wantProblem(200, `Hello Alex,\n\nYour pass`, "GET", "/v1/site/emails/link", "")
 }

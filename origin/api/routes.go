@@ -118,6 +118,7 @@ func (s *Server) accountRoutes() []rest.Route {
 		// storefront.go
 		{Pattern: "GET /v1/site", Scope: account.VideosRead, Handle: s.getSite},
 		{Pattern: "PATCH /v1/site", Scope: account.VideosWrite, Handle: s.patchSite, Action: "site.update"},
+		{Pattern: "GET /v1/site/emails/{email}", Scope: account.VideosRead, Handle: s.previewEmail},
 		{Pattern: "PUT /v1/site/logo", Scope: account.VideosWrite, Handle: s.putLogo, Action: "site.setLogo", Stream: true},
 		{Pattern: "DELETE /v1/site/logo", Scope: account.VideosWrite, Handle: s.deleteLogo, Action: "site.removeLogo"},
 

@@ -90,6 +90,7 @@ var sameCalls = []struct{ rpc, route, body, message string }{
 	{"StorefrontService.SetLogo", "PUT /v1/site/logo", `<svg xmlns="http://www.w3.org/2000/svg"/>`,
 		`{"picture":{"content_type":"text/vtt","data":"PHN2ZyB4bWxucz0iaHR0cDovL3d3dy53My5vcmcvMjAwMC9zdmciLz4="}}`},
 	{"StorefrontService.GetSite", "GET /v1/site", ``, `{}`},
+	{"StorefrontService.PreviewEmail", "GET /v1/site/emails/link?language=de", ``, `{"email":"link","language":"de"}`},
 	{"StorefrontService.RemoveLogo", "DELETE /v1/site/logo", ``, `{}`},
 	{"SeriesService.DeleteSeries", "DELETE /v1/series/{CreateSeries.id}", ``, `{"series":"{CreateSeries.id}"}`},
 

@@ -8,6 +8,7 @@ import (
 	"github.com/streamgate/streamgate/internal/conf/brand"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/locale"
 	"github.com/streamgate/streamgate/origin/api/shop"
 	studiopages "github.com/streamgate/streamgate/origin/api/studio"
 	"github.com/streamgate/streamgate/origin/rest"
@@ -54,6 +55,9 @@ func (s *Server) patchSite(w http.ResponseWriter, r *http.Request) error {
 		PrivacyText     rest.Optional[string] `json:"privacy_text"`
 		LegalNoticeText rest.Optional[string] `json:"legal_notice_text"`
 
+		PurchaseEmailText rest.Optional[string] `json:"purchase_email_text"`
+		LinkEmailText     rest.Optional[string] `json:"link_email_text"`
+
 		SharpThumbnails rest.Optional[bool] `json:"sharp_thumbnails"`
 	}
 	if err := rest.ReadJSON(w, r, &in); err != nil {
@@ -69,7 +73,8 @@ func (s *Server) patchSite(w http.ResponseWriter, r *http.Request) error {
 		}
 	}
 	texts := map[string]rest.Optional[string]{
-		"terms_text": in.TermsText, "privacy_text": in.PrivacyText, "legal_notice_text": in.LegalNoticeText}
+		"terms_text": in.TermsText, "privacy_text": in.PrivacyText, "legal_notice_text": in.LegalNoticeText,
+		"purchase_email_text": in.PurchaseEmailText, "link_email_text": in.LinkEmailText}
 	for name, text := range texts {
 		if text.Given {
 			detail[name] = strconv.Itoa(len(text.Value)) + " bytes"
@@ -86,6 +91,7 @@ func (s *Server) patchSite(w http.ResponseWriter, r *http.Request) error {
 			&front.TermsURL: in.TermsURL, &front.TermsText: in.TermsText,
 			&front.PrivacyURL: in.PrivacyURL, &front.PrivacyText: in.PrivacyText,
 			&front.LegalNoticeURL: in.LegalNoticeURL, &front.LegalNoticeText: in.LegalNoticeText,
+			&front.PurchaseEmailText: in.PurchaseEmailText, &front.LinkEmailText: in.LinkEmailText,
 		}
 		for field, change := range changes {
 			if change.Given {
@@ -96,6 +102,24 @@ func (s *Server) patchSite(w http.ResponseWriter, r *http.Request) error {
 			front.SharpThumbnails = in.SharpThumbnails.Value
 		}
 	})
+}
+
+// previewEmail answers GET /v1/site/emails/{email}?language=.
+func (s *Server) previewEmail(w http.ResponseWriter, r *http.Request) error {
+	const op = "origin/api.previewEmail"
+	if s.Mail == nil {
+		return fault.New(op, fault.Conflict, "this origin sends no email: the operator must set origin.mail")
+	}
+	language := locale.Language(r.URL.Query().Get("language"))
+	if language != "" && !language.IsSupported() {
+		return fault.At(op, fault.Invalid, "language", "%.20q: want one of %v", language, locale.All())
+	}
+
+	preview, err := s.Mail.Preview(r.PathValue("email"), language)
+	if err != nil {
+		return err
+	}
+	return rest.Send(w, http.StatusOK, preview)
 }
 
 // putLogo answers PUT /v1/site/logo. The body is a picture.

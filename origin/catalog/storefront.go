@@ -72,6 +72,9 @@ func (c *Catalog) EditStorefront(ctx context.Context, edit func(*model.Storefron
 		if err := brand.CheckLegalTexts(s.LegalTexts); err != nil {
 			return nil, err
 		}
+		if err := brand.CheckEmailTexts(s.EmailTexts); err != nil {
+			return nil, err
+		}
 		// Edges notice a change by this time, so it advances even if the clock goes back.
 		s.UpdatedAt = s.UpdatedAt.Add(time.Nanosecond)
 		if now := c.cfg.Now().UTC().Round(0); now.After(s.UpdatedAt) {

@@ -237,6 +237,20 @@ step('after a failed payment, her pages lead to a new card', async () => {
   await member.page.reload();
   await mainButton(member, 'Update your card').waitFor();
   await inspect(member.page, 'members-failed');
+
+  await page.goto(`${demo.origin}/#/customers?payment=failed`);
+  await studio.heading('1 customer').waitFor();
+  const failed = page.getByRole('list', { name: 'Customers' }).getByRole('listitem');
+  await failed.getByText('Payment failed').waitFor();
+  await studio.review('customers-failed');
+  assert.match(command(demo, ['customer', 'list', '--payment', 'failed']), /nina@yard\.example.*failed$/m);
+  await failed.getByRole('link').click();
+  await page.getByRole('region', { name: 'Can they watch?' }).getByText(/Their payment of .* has failed/).waitFor();
+  assert.match(await page.getByRole('list', { name: 'History' }).innerText(), /has failed.*Paid 9 EUR/s);
+  await studio.review('customer-failed');
+  await page.goto(`${demo.origin}/#/customers`);
+  await page.getByLabel('Payment', { exact: true }).selectOption('');
+
   await member.page.goto(demo.edges[0]);
   await member.reads('Your last payment failed');
   await follow(member, 'Update your card');

@@ -18,6 +18,7 @@ const { page } = studio;
 const phones = [];
 const address = 'ida+yoga@yard.example';
 const name = '<b>Ida</b> Löwe';
+const ownWords = 'We have <i>moved</i>. Your course is now on our own site.';
 let course;
 let lost; // her first phone
 let found;
@@ -60,10 +61,23 @@ before(async () => {
   course = await shop.createPass('Yoga Course');
   await shop.gate(course);
   await studio.signIn();
-  await page.goto(`${demo.origin}/#/pass/${demo.chain_id}-${course}/links`);
 });
 
 after(() => Promise.all([browser.close(), closeAll(phones)]));
+
+step('the creator explains the move, and previews that in German', async () => {
+  await studio.goTo('Site');
+  const preview = page.getByRole('region', { name: 'Preview' });
+  await preview.getByText('This is a single payment').waitFor();
+  await page.getByLabel('With a link that you send').fill(ownWords);
+  await preview.getByLabel('Language of the email').selectOption('de');
+  await preview.getByText(`Hallo Alex, ${ownWords} Dein Pass`).waitFor();
+  await studio.review('mail-own-words', page.getByRole('region', { name: 'Your words in emails' }));
+
+  const printed = command(demo, ['site', 'preview-email', 'link']);
+  assert.ok(printed.startsWith(`Subject: Your pass: Sample Course\n\nHello Alex,\n\n${ownWords}\n\n`), printed);
+  await page.goto(`${demo.origin}/#/pass/${demo.chain_id}-${course}/links`);
+});
 
 step('the creator sends one link, and those of a list', async () => {
   await page.getByLabel('Email address or order number').fill('uwe@yard.example');
@@ -84,6 +98,7 @@ step('the creator sends one link, and those of a list', async () => {
   await see('2 emails are being sent');
   await see('it has no address that works');
   await see('Emails: 3 sent, 0 waiting, 0 refused');
+  assert.ok((await arrival('Your pass', 'nina@yard.example')).text.includes(ownWords));
 
   await order('Otto').getByRole('button', { name: 'Email link' }).click();
   await page.getByLabel('Email address', { exact: true }).fill('otto@yard.example');
@@ -152,4 +167,29 @@ step('one step moves her pass, the lost phone loses the picture, and she is told
   await found.page.goto(/https:\S+recover#\w+/.exec((await arrival('Your links')).text)[0]);
   await found.reads('This link has expired or was used');
   assert.deepEqual(studio.faults, []);
+});
+
+step('her page in the studio says why the lost phone cannot watch', async () => {
+  await studio.goTo('Customers');
+  await page.getByRole('link', { name }).click();
+  const answer = page.getByRole('region', { name: 'Can they watch?' });
+  await answer.getByText('Their pass is on another passkey or account').waitFor();
+
+  const history = await page.getByRole('list', { name: 'History' }).innerText();
+  assert.match(history, /Was cut off.*on another passkey.*Recovered the pass by email.*Got the pass.*A link was created/s);
+  await studio.review('customer-recovered');
+});
+
+step('her page says that two devices compete for one seat', async () => {
+  const gate = { erc721: { chain: demo.chain_id, contract: course }, seats_per_token: 1 };
+  await shop.api('PUT', `/v1/videos/${demo.video}/gate`, gate);
+  await found.page.goto(demo.play);
+  await found.watch.awaitState('active');
+
+  phones.push(await openPhone(demo, { credentials: await found.keys.credentials() }));
+  const tablet = phones.at(-1);
+  await tablet.page.goto(demo.play);
+  await tablet.press('Sign in with a passkey');
+  await see('They are watching on too many devices');
+  await page.getByRole('list', { name: 'History' }).getByText('All seats were taken').first().waitFor();
 });

@@ -24,6 +24,8 @@ func customerFlags(cmd *cobra.Command, params url.Values) {
 	cmd.Flags().Var(kit.Param(params, "state"), "state",
 		"only those with a pass in this `STATE`: held, arriving, failed, unclaimed, taking_back, expired or ended")
 	cmd.Flags().Var(kit.Param(params, "watched"), "watched", "only those who have watched, or have not: `yes` or no")
+	cmd.Flags().Var(kit.Param(params, "payment"), "payment",
+		"only those whose payment by card has this `MARK`: failed, duplicate or cancelled")
 	cmd.Flags().Var(kit.Param(params, "order"), "order", "`ORDER`: name (the default), recent or end")
 }
 
@@ -32,14 +34,16 @@ func customerListCmd(api *kit.API) *cobra.Command {
 	q.Page = warnIfIncomplete(api, "the chain has not been read in full: sold passes or end dates may be missing")
 
 	cmd := &cobra.Command{Use: "list", Short: "List the customers of all passes", Args: cobra.NoArgs,
-		Example: "  streamgate customer list --state unclaimed\n  streamgate customer list --state held --watched no"}
+		Example: "  streamgate customer list --state unclaimed\n  streamgate customer list --state held --watched no\n" +
+			"  streamgate customer list --payment failed"}
 	cmd.Flags().BoolVar(&api.JSON, "json", false, "print JSON")
 	customerFlags(cmd, q.Params)
-	return kit.ListCmdWith(api, cmd, q, "id", "name", "email", "state", "ends_at", "last_viewing.time")
+	return kit.ListCmdWith(api, cmd, q, "id", "name", "email", "state", "ends_at", "last_viewing.time", "payment")
 }
 
 func customerShowCmd(api *kit.API) *cobra.Command {
-	return &cobra.Command{Use: "show CUSTOMER", Short: "Print a customer's passes and viewings as JSON", Args: cobra.ExactArgs(1),
+	return &cobra.Command{Use: "show CUSTOMER", Short: "Print a customer's passes, viewings and history as JSON",
+		Args:    cobra.ExactArgs(1),
 		Example: "  streamgate customer show 0x70997970C51812dc3A010C7d01b50e0d17dc79C8   # a wallet, or an id from the list",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return api.CallAndPrint(cmd.Context(), "GET", client.Path("/v1/customers/%s", args[0]))

@@ -22,8 +22,8 @@ var (
 	webAddress  = regexp.MustCompile(`https?://[\w\-.~:/?#@!$&*+,;=%]*[\w/]`)
 )
 
-// tidyLegalText unifies line ends, and removes the control characters that word processors leave behind.
-func tidyLegalText(text string) string {
+// tidyText unifies line ends, and removes the control characters that word processors leave behind.
+func tidyText(text string) string {
 	keep := func(r rune) rune {
 		if r == '\ufeff' || (unicode.IsControl(r) && r != '\n' && r != '\t') {
 			return -1

@@ -57,8 +57,8 @@ func Tidy(s model.Storefront) model.Storefront {
 	for _, page := range []*string{&s.TermsURL, &s.PrivacyURL, &s.LegalNoticeURL} {
 		*page = weburl.Complete(*page)
 	}
-	for _, text := range []*string{&s.TermsText, &s.PrivacyText, &s.LegalNoticeText} {
-		*text = tidyLegalText(*text)
+	for _, text := range []*string{&s.TermsText, &s.PrivacyText, &s.LegalNoticeText, &s.PurchaseEmailText, &s.LinkEmailText} {
+		*text = tidyText(*text)
 	}
 
 	s.Contact = strings.TrimPrefix(strings.TrimSpace(s.Contact), "mailto:")

@@ -25,7 +25,8 @@ func (s *Server) storefront(w http.ResponseWriter, r *http.Request) error {
 		front = model.Storefront{UpdatedAt: front.UpdatedAt}
 	}
 
-	front.LegalTexts, front.Footer = model.LegalTexts{}, s.Shop.Footer()
+	front.LegalTexts, front.EmailTexts = model.LegalTexts{}, model.EmailTexts{}
+	front.Footer = s.Shop.Footer()
 	return rest.Send(w, http.StatusOK, front)
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/origin/rest"
+	"github.com/streamgate/streamgate/origin/shop/cards"
 	"github.com/streamgate/streamgate/origin/shop/customers"
 )
 
@@ -26,6 +27,7 @@ type customerBody struct {
 	customers.Customer
 	PassCount int                 `json:"pass_count"`
 	Viewings  []customers.Viewing `json:"viewings,omitempty"`
+	*customers.Record
 }
 
 func presentCustomer(c *customers.Customer, mostPasses int) customerBody {
@@ -40,19 +42,20 @@ func presentCustomer(c *customers.Customer, mostPasses int) customerBody {
 func customerQuery(r *http.Request, others ...string) (customers.Query, error) {
 	p := r.URL.Query()
 	for name := range p {
-		if !slices.Contains(append(others, "q", "pass", "state", "watched", "order"), name) {
+		if !slices.Contains(append(others, "q", "pass", "state", "watched", "payment", "order"), name) {
 			return customers.Query{}, fault.At("origin/api/shop.customerQuery", fault.Invalid, name, "unknown parameter")
 		}
 	}
 	pass, err := rest.OptionalWallet("pass", p.Get("pass"))
-	q := customers.Query{Text: p.Get("q"), Pass: pass, State: p.Get("state"), Watched: p.Get("watched"), Order: p.Get("order")}
+	q := customers.Query{Text: p.Get("q"), Pass: pass, State: p.Get("state"), Watched: p.Get("watched"), Order: p.Get("order"),
+		Payment: cards.Mark(p.Get("payment"))}
 	return q, cmp.Or(err, q.Check())
 }
 
-// listCustomers answers GET /v1/customers?q=&pass=&state=&watched=&order=.
+// listCustomers answers GET /v1/customers?q=&pass=&state=&watched=&payment=&order=.
 func (s *Handlers) listCustomers(w http.ResponseWriter, r *http.Request) error {
 	q, err := customerQuery(r, "page_size", "page_token")
-	size, token, bad := rest.PageQuery(r, "q", "pass", "state", "watched", "order")
+	size, token, bad := rest.PageQuery(r, "q", "pass", "state", "watched", "payment", "order")
 	if err = cmp.Or(err, bad); err != nil {
 		return err
 	}
@@ -70,8 +73,8 @@ func (s *Handlers) listCustomers(w http.ResponseWriter, r *http.Request) error {
 		s.Customers.AddTitle(m.Customer)
 		out[i] = presentCustomer(m.Customer, passesInList)
 	}
-	return rest.SendListWith(w, "customers", out, next,
-		map[string]any{"total": len(matches), "counts": counts, "passes": all.ByPass(), "complete": all.Complete})
+	return rest.SendListWith(w, "customers", out, next, map[string]any{"total": len(matches), "counts": counts,
+		"passes": all.ByPass(), "payments": all.ByPayment(), "complete": all.Complete})
 }
 
 // getCustomer answers GET /v1/customers/{customer}.
@@ -89,6 +92,12 @@ func (s *Handlers) getCustomer(w http.ResponseWriter, r *http.Request) error {
 	if out.Viewings, err = s.Customers.Viewings(c); err != nil {
 		return err
 	}
+
+	record, err := s.Customers.RecordOf(r.Context(), c)
+	if err != nil {
+		return err
+	}
+	out.Record = &record
 	return rest.Send(w, http.StatusOK, out)
 }
 

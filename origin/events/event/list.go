@@ -147,6 +147,12 @@ func (s *Stream) List(ctx context.Context, q Query) (Page, error) {
 	return page, nil
 }
 
+// Newest returns up to n events of a wallet with any of some types, newest first.
+func (s *Stream) Newest(ctx context.Context, w model.Wallet, n int, types ...model.EventType) ([]model.Event, error) {
+	page, err := s.List(ctx, Query{Filter: Filter{Wallet: w, Types: types}, PageSize: n})
+	return page.Events, err
+}
+
 func pageToken(newest uint64) string { return base64.RawURLEncoding.EncodeToString(numberKey(newest)) }
 
 // candidates returns up to limit events from newest down to oldest, and whether more may follow. They come from the

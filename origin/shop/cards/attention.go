@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"runtime"
 	"slices"
 	"time"
 
@@ -118,4 +119,116 @@ func (s *Service) Dismiss(ctx context.Context, id string) (Order, error) {
 		o.Unapplied = true
 		return s.store(o)
 	})
+}
+
+// Mark is something about the payments for a pass that the list of customers filters by.
+type Mark string
+
+// The marks.
+const (
+	MarkFailed    Mark = "failed"    // a member's last payment has failed, and is still missing
+	MarkDuplicate Mark = "duplicate" // another order pays for the same time, and the team has not dealt with that
+	MarkCancelled Mark = "cancelled" // a member has stopped and not come back, or a buyer has withdrawn
+)
+
+// AllMarks lists the marks, the most urgent first.
+func AllMarks() []Mark { return []Mark{MarkFailed, MarkDuplicate, MarkCancelled} }
+
+// ordersPerTurn is after how many orders Marks releases the lock, so that a long list holds up no buyer.
+const ordersPerTurn = 2000
+
+// Marks calls mark for each that an order gives its pass, in no order. It reads only memory.
+func (s *Service) Marks(mark func(contract model.Address, token string, m Mark)) {
+	type marked struct {
+		tokenRef
+		mark Mark
+	}
+	var found []marked
+	var mayHaveReturned []order
+
+	s.mu.Lock()
+	seen := 0
+	for id, o := range s.orders {
+		seen++
+		if seen%ordersPerTurn == 0 {
+			s.mu.Unlock()
+			runtime.Gosched()
+			s.mu.Lock()
+		}
+		if o.State == Unpaid || o.isReversed() {
+			continue
+		}
+
+		pass := tokenRef{o.Contract, o.Token}
+		if o.Subscription.hasFailed() {
+			found = append(found, marked{pass, MarkFailed})
+		}
+		if slices.Contains(o.Attention, entitlement.Duplicate) {
+			found = append(found, marked{pass, MarkDuplicate})
+		}
+
+		switch {
+		case !o.Subscription.isStopped() && !s.stops[id]:
+		case len(s.byPass[o.PassOrder]) > 1 || len(s.byReplaced[id]) > 0:
+			mayHaveReturned = append(mayHaveReturned, o)
+		default:
+			found = append(found, marked{pass, MarkCancelled})
+		}
+	}
+	for id, d := range s.declarations {
+		if !d.WithdrawnAt.IsZero() {
+			o := s.orders[id]
+			found = append(found, marked{tokenRef{o.Contract, o.Token}, MarkCancelled})
+		}
+	}
+	s.mu.Unlock()
+
+	for _, o := range mayHaveReturned {
+		if s.successorOf(o).ID == "" {
+			mark(o.Contract, o.Token, MarkCancelled)
+		}
+	}
+	for _, one := range found {
+		mark(one.contract, one.token, one.mark)
+	}
+}
+
+func (sub *subscription) hasFailed() bool {
+	return sub.Status == entitlement.PastDue || sub.Status == entitlement.Unpaid
+}
+
+func (sub *subscription) isStopped() bool { return sub.IsEnding || sub.Status == entitlement.Canceled }
+
+// Timeline is an order with the further times that its customer's history shows.
+type Timeline struct {
+	Order
+	FailedAt  time.Time // when the payment was due that has failed; zero once it is paid or given up
+	StoppedAt time.Time // when it was cancelled, also at Stripe; zero if a change of plan or a refund has ended it
+}
+
+// TimelinesOf returns the paid orders of a pass, the newest first.
+func (s *Service) TimelinesOf(contract model.Address, token string) []Timeline {
+	s.mu.Lock()
+	passOrder := s.byToken[tokenRef{contract, token}]
+	s.mu.Unlock()
+
+	orders := s.paidOrdersOf(passOrder)
+	slices.SortFunc(orders, newestFirst)
+
+	all := make([]Timeline, len(orders))
+	for i, o := range orders {
+		one := Timeline{Order: s.view(o)}
+		if o.Subscription.hasFailed() && !o.isReversed() {
+			one.FailedAt = cmp.Or(o.Subscription.DueAt, o.Subscription.PaidUntil)
+		}
+
+		one.StoppedAt = one.CancelledAt
+		next := s.successorOf(o)
+		wasReplaced := next.ID != "" && !o.Subscription.CancelledAt.Before(next.PaidAt)
+		if one.StoppedAt.IsZero() && o.Subscription.isStopped() && !wasReplaced && !o.isReversed() {
+			one.StoppedAt = o.Subscription.CancelledAt
+		}
+		all[i] = one
+	}
+	return all
 }

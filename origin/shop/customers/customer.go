@@ -8,6 +8,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/internal/walletlist"
+	"github.com/streamgate/streamgate/origin/shop/cards"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
@@ -48,6 +49,7 @@ type Holding struct {
 	InAccount bool          `json:"in_account,omitempty"`
 	Since     time.Time     `json:"since,omitzero"`
 	EndsAt    time.Time     `json:"ends_at,omitzero"`
+	Payment   []cards.Mark  `json:"payment,omitempty"`
 	// Permanent is true if it is known not to expire.
 	Permanent bool `json:"-"`
 
@@ -91,6 +93,9 @@ type Customer struct {
 	EndsAt      time.Time  `json:"ends_at,omitzero"`
 	LastViewing *Viewing   `json:"last_viewing,omitempty"`
 	Passes      []*Holding `json:"passes"` // in the order of States, then the newest first
+
+	// Payment has the marks of all their passes, the most urgent first.
+	Payment []cards.Mark `json:"payment,omitempty"`
 
 	sharesWallet bool // another customer had one of the wallets first, and gave it its name
 }
@@ -168,6 +173,12 @@ func (c *Customer) sumUp() {
 	c.Wallets = walletsOf(c.Passes)
 	c.Displaced = displacedFrom(c.Passes)
 	c.EndsAt = endOf(c.Passes)
+
+	for _, mark := range cards.AllMarks() {
+		if slices.ContainsFunc(c.Passes, func(h *Holding) bool { return slices.Contains(h.Payment, mark) }) {
+			c.Payment = append(c.Payment, mark)
+		}
+	}
 }
 
 func displacedFrom(all []*Holding) (wallets []model.Wallet) {

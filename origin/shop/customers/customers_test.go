@@ -44,6 +44,8 @@ type shop struct {
 	index    map[token]model.Wallet
 	down     bool // neither watchers nor providers answer
 	read     int  // passes that the provider was asked for
+
+	decisions decisions
 }
 
 var errDown = errors.New("down")
@@ -103,7 +105,8 @@ func inShop(t *testing.T, test func(*shop)) {
 	synctest.Test(t, func(t *testing.T) {
 		s := &shop{t: t, promises: map[model.Address][]passes.Promise{}, chain: map[token]model.PassState{}, index: map[token]model.Wallet{}}
 		s.labels = map[model.Wallet]string{}
-		s.Directory, err = customers.New(customers.Config{Collections: s, Index: s, Names: s, Viewings: viewings,
+		s.Directory, err = customers.New(customers.Config{Collections: s, Index: s, Names: s, Viewings: viewings, Events: &s.decisions,
+			StrandedAt: func(model.Wallet) string { return "old.example" },
 			Gated: func(context.Context) ([]model.TokenRef, bool) {
 				return []model.TokenRef{{Contract: club}, {Contract: outside}}, !s.down
 			},

@@ -9,6 +9,8 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/shop/cards"
+	"github.com/streamgate/streamgate/origin/shop/emaillogin"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
@@ -49,7 +51,24 @@ type Names interface {
 	Names(wallets ...model.Wallet) (map[model.Wallet]string, error)
 }
 
-// Config configures a Directory. All fields but Collections and Now are required.
+// Cards knows the orders by card; *cards.Service implements it.
+type Cards interface {
+	Marks(mark func(contract model.Address, token string, m cards.Mark))
+	TimelinesOf(contract model.Address, token string) []cards.Timeline
+}
+
+// Logins knows the email accounts; *emaillogin.Service implements it.
+type Logins interface {
+	AccountOf(email string) (emaillogin.Account, error)
+	Devices(model.Wallet) ([]emaillogin.Device, error)
+}
+
+// Events has the recent decisions about wallets; *event.Stream implements it.
+type Events interface {
+	Newest(ctx context.Context, w model.Wallet, n int, types ...model.EventType) ([]model.Event, error)
+}
+
+// Config configures a Directory. All fields but Collections, Now and the last four are required.
 type Config struct {
 	Collections Collections // nil if nobody pays for passes
 	Index       Index
@@ -60,6 +79,12 @@ type Config struct {
 	Title    func(model.VideoID) (string, error)
 	Now      func() time.Time // nil for time.Now
 	Log      *zap.Logger
+
+	Cards  Cards
+	Logins Logins
+	Events Events
+	// StrandedAt returns the domain of a wallet's passkey, unless that is today's.
+	StrandedAt func(model.Wallet) string
 }
 
 // Directory lists customers. Safe for concurrent use.
@@ -111,6 +136,7 @@ func (d *Directory) list(ctx context.Context, chain chainView) (List, error) {
 		return List{}, fault.As(op, fault.Unavailable, ctx.Err())
 	}
 	holdings, complete := d.holdings(chain)
+	d.addMarks(holdings)
 	all := group(holdings)
 	all.Complete = complete
 	return all, fault.Wrap(op, d.addNamesAndViewings(all.Customers))
@@ -137,6 +163,29 @@ func (d *Directory) holdings(chain chainView) (all []*Holding, complete bool) {
 		all = append(all, some...)
 	}
 	return all, complete
+}
+
+func (d *Directory) addMarks(all []*Holding) {
+	if d.cfg.Cards == nil {
+		return
+	}
+
+	type pass struct {
+		contract model.Address
+		token    string
+	}
+	marks := map[pass][]cards.Mark{}
+	d.cfg.Cards.Marks(func(contract model.Address, token string, m cards.Mark) {
+		if at := (pass{contract, token}); !slices.Contains(marks[at], m) {
+			marks[at] = append(marks[at], m)
+		}
+	})
+
+	for _, h := range all {
+		if h.Source == passes.FromCard {
+			h.Payment = marks[pass{h.address, h.Token}]
+		}
+	}
 }
 
 func ownCollections(cfg Config) []passes.Collection {

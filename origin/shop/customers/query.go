@@ -11,6 +11,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/catalog/search"
+	"github.com/streamgate/streamgate/origin/shop/cards"
 )
 
 const (
@@ -28,6 +29,7 @@ type Query struct {
 	Pass    model.Address // zero for all
 	State   string        // that one of the passes has
 	Watched string        // yes or no
+	Payment cards.Mark    // that one of the passes has
 	Order   string        // name, recent or end
 }
 
@@ -41,6 +43,8 @@ func (q Query) Check() error {
 		return fault.At(op, fault.Invalid, "state", "%.20q: want one of %s", q.State, strings.Join(States(), ", "))
 	case !slices.Contains([]string{"", "yes", "no"}, q.Watched):
 		return fault.At(op, fault.Invalid, "watched", "%.20q: want yes or no", q.Watched)
+	case q.Payment != "" && !slices.Contains(cards.AllMarks(), q.Payment):
+		return fault.At(op, fault.Invalid, "payment", "%.20q: want failed, duplicate or cancelled", q.Payment)
 	case !slices.Contains([]string{"", "name", "recent", "end"}, q.Order):
 		return fault.At(op, fault.Invalid, "order", "%.20q: want name, recent or end", q.Order)
 	}
@@ -60,7 +64,7 @@ func (l List) Select(q Query) (matches []Match, counts map[string]int) {
 		if (q.Watched != "" && (q.Watched == "yes") != (c.LastViewing != nil)) || !c.hasAll(words) {
 			continue
 		}
-		current := c.current(q.Pass)
+		current := c.selected(q)
 		states := statesOf(current)
 		for _, state := range states {
 			counts[state]++
@@ -70,6 +74,31 @@ func (l List) Select(q Query) (matches []Match, counts map[string]int) {
 		}
 	}
 	return matches, counts
+}
+
+// selected returns the holdings with the query's contract and mark, in any state.
+func (c *Customer) selected(q Query) (out []*Holding) {
+	if q.Payment == "" {
+		return c.current(q.Pass)
+	}
+
+	for _, h := range c.Passes {
+		if (q.Pass.IsZero() || h.address == q.Pass) && slices.Contains(h.Payment, q.Payment) {
+			out = append(out, h)
+		}
+	}
+	return out
+}
+
+// ByPayment counts the customers with each mark.
+func (l List) ByPayment() map[cards.Mark]int {
+	counts := map[cards.Mark]int{}
+	for _, c := range l.Customers {
+		for _, mark := range c.Payment {
+			counts[mark]++
+		}
+	}
+	return counts
 }
 
 // current returns the holdings of a contract, or of all for zero. It leaves out one that is over if the customer has a

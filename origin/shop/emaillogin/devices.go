@@ -172,11 +172,23 @@ func (s *Service) SessionOf(cookie string) (Session, error) {
 	}
 
 	out := Session{IsFresh: s.now().Sub(current.ProvenAt) < freshTime, MovesFrom: current.CreatedAt.Add(MoveWait), device: hash}
-	for _, d := range row.All {
-		out.Devices = append(out.Devices, Device{ID: d.id(), Agent: d.Agent, CreatedAt: d.CreatedAt, UsedAt: d.UsedAt, IsCurrent: d.Hash == hash})
-	}
+	out.Devices = row.list(hash)
 	out.Account, err = s.AccountOf(row.Email)
 	return out, err
+}
+
+// Devices returns those that are signed in to an account, the most recently used first. Other wallets have none.
+func (s *Service) Devices(w model.Wallet) ([]Device, error) {
+	defer s.lock(w)()
+	row, err := s.devicesOf(w)
+	return row.list(model.Hash{}), err
+}
+
+func (row devices) list(current model.Hash) (all []Device) {
+	for _, d := range row.All {
+		all = append(all, Device{ID: d.id(), Agent: d.Agent, CreatedAt: d.CreatedAt, UsedAt: d.UsedAt, IsCurrent: d.Hash == current})
+	}
+	return all
 }
 
 // CheckFresh fails unless a device has just shown a code.

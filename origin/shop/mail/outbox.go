@@ -125,7 +125,7 @@ func newEntry(k kind, order passes.OrderRef, now time.Time) entry {
 	return entry{Kind: k, Order: order, Status: Status{State: Waiting, At: now}, MessageID: strings.ToLower(rand.Text())}
 }
 
-// Config configures an Outbox. All fields but Now, Language, Relay, TokenOf, Team and TermsText are required.
+// Config configures an Outbox. All fields but Now, Language, Relay, TokenOf, Team, TermsText and OwnTexts are required.
 type Config struct {
 	DB *kv.DB
 	// Relay and DailyLimit hold until UseRelay changes them. Outbox.mu guards them.
@@ -142,6 +142,7 @@ type Config struct {
 	TokenOf   func(order string) string
 	Team      func() []string // the addresses that get the site's alerts
 	TermsText func() string   // empty unless the origin shows the terms itself
+	OwnTexts  func() model.EmailTexts
 	Brand     func() brand.Brand
 	Language  locale.Language  // for customers whose own is not known; empty for English
 	PublicURL string           // of the origin, without a slash at the end

@@ -51,13 +51,7 @@ func (o *Outbox) compose(e entry) (_ relay.Message, obsolete string) {
 		if !o.hasUse(order) {
 			return relay.Message{}, "the order was cancelled, or its link has ended"
 		}
-		if e.Payment.Amount != "" {
-			l.writePayment(order.PassName, e.Payment)
-		}
-		l.writeLink(order)
-		if e.Payment.Amount != "" {
-			l.writeSmallPrint(e.Payment, o.termsText())
-		}
+		o.writeLinkEmail(l, order, e.Payment)
 
 	case againKind:
 		all := o.LinksFor(order.Email)
@@ -97,6 +91,34 @@ func (o *Outbox) compose(e entry) (_ relay.Message, obsolete string) {
 	}
 
 	return l.message(e, order.Email, o.now()), ""
+}
+
+// writeLinkEmail writes what follows the greeting. paid is zero unless the email confirms a payment.
+func (o *Outbox) writeLinkEmail(l *letter, order passes.Purchase, paid Payment) {
+	if text := o.ownText(order, paid); text != "" {
+		l.addText(text)
+	}
+	if paid.Amount == "" {
+		l.writeLink(order)
+		return
+	}
+
+	l.writePayment(order.PassName, paid)
+	l.writeLink(order)
+	l.writeSmallPrint(paid, o.termsText())
+}
+
+// ownText returns the creator's paragraph for an email with a link, if it gets one.
+func (o *Outbox) ownText(order passes.Purchase, paid Payment) string {
+	switch {
+	case o.cfg.OwnTexts == nil:
+		return ""
+	case paid.Amount != "":
+		return o.cfg.OwnTexts().PurchaseEmailText
+	case order.Source == passes.FromCard, order.Replaced: // it answers a customer who has asked for help
+		return ""
+	}
+	return o.cfg.OwnTexts().LinkEmailText
 }
 
 func (l *letter) writeLink(p passes.Purchase) {

@@ -170,6 +170,7 @@ export type Name =
   | 'passPage'
   | 'prepareSale'
   | 'prepareViewerLink'
+  | 'previewEmail'
   | 'privacyPage'
   | 'publicPassPicture'
   | 'publishVideo'

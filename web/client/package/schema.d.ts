@@ -848,7 +848,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get a customer, with the videos that they have watched */
+        /** Get a customer, with the videos that they have watched, their history, and whether they can watch */
         get: operations["getCustomer"];
         put?: never;
         post?: never;
@@ -2283,6 +2283,23 @@ export interface paths {
         head?: never;
         /** Change the site's brand. Where a field is empty, the operator's site.* settings apply */
         patch: operations["updateSite"];
+        trace?: never;
+    };
+    "/v1/site/emails/{email}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get an email with the site's own paragraph, for a sample order. Nothing is sent */
+        get: operations["previewEmail"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
         trace?: never;
     };
     "/v1/site/logo": {
@@ -5783,6 +5800,10 @@ export interface components {
         };
         /** @enum {string} */
         CustomerState: "held" | "arriving" | "failed" | "unclaimed" | "taking_back" | "expired" | "ended";
+        /** @enum {string} */
+        CustomerPayment: "failed" | "duplicate" | "cancelled";
+        /** @enum {string} */
+        CustomerCause: "none" | "payment_failed" | "unclaimed" | "arriving" | "not_arrived" | "refunded" | "disputed" | "stranded" | "expired" | "ended" | "pass_elsewhere" | "seats_taken" | "site_not_allowed" | "rule_changed" | "no_pass";
         /** @description A person and their passes. */
         Customer: {
             /** @description It may change when a link is claimed or a wallet erased. The earlier one keeps working. */
@@ -5812,6 +5833,49 @@ export interface components {
             viewings?: components["schemas"]["CustomerViewing"][];
             /** @description Those of `wallets` that may be somebody else's, because a replaced link or a recovery took a pass from them. */
             displaced_wallets?: components["schemas"]["Address"][];
+            /** @description The marks of all their passes. */
+            payment?: components["schemas"]["CustomerPayment"][];
+            /** @description Only GetCustomer has it. */
+            diagnosis?: components["schemas"]["CustomerDiagnosis"];
+            /** @description Up to 200 entries, the newest first. Only GetCustomer has them. */
+            history?: components["schemas"]["CustomerEntry"][];
+        };
+        /** @description The likeliest reason why a customer cannot watch. */
+        CustomerDiagnosis: {
+            cause: components["schemas"]["CustomerCause"];
+            /**
+             * Format: date-time
+             * @description When the payment was due, the pass expired or the customer was kept out.
+             */
+            time?: string;
+            pass_name?: string;
+            /**
+             * Format: date-time
+             * @description Set if the pass still works although its payment has failed.
+             */
+            valid_until?: string;
+            /** @description From which the customer was kept out. */
+            video?: string;
+            title?: string;
+        };
+        /** @description A line of a customer's history. */
+        CustomerEntry: {
+            /** Format: date-time */
+            time: string;
+            /** @enum {string} */
+            kind: "paid" | "refunded" | "disputed" | "payment_failed" | "cancelled" | "withdrawn" | "link_created" | "received" | "link_replaced" | "recovered" | "moved" | "expired" | "taken_back" | "signed_in" | "refused" | "cut_off" | "restored";
+            pass_name?: string;
+            /** @description Negative if it went back. */
+            amount?: string;
+            /** @description Of a refusal or a cut-off. */
+            reason?: components["schemas"]["CustomerCause"];
+            video?: string;
+            title?: string;
+            /** @description These three describe a device that is signed in to their email account. */
+            browser?: string;
+            system?: string;
+            /** Format: date-time */
+            used_at?: string;
         };
         /** @description A pass that a customer has, had or is owed. */
         CustomerPass: {
@@ -5849,6 +5913,8 @@ export interface components {
             ends_at?: string;
             /** @description The wallet is an email account, whose passkey the origin holds. */
             in_account?: boolean;
+            /** @description A member's last payment has failed, another order pays for the same time, or they have cancelled or withdrawn. */
+            payment?: components["schemas"]["CustomerPayment"][];
         };
         /** @description The last time that a customer played a video. */
         CustomerViewing: {
@@ -5880,6 +5946,10 @@ export interface components {
             complete: boolean;
             /** @description Missing on the last page. */
             next_page_token?: string;
+            /** @description How many customers have each mark of `payment`, whatever the filters are. */
+            payments: {
+                [key: string]: number;
+            };
         };
         /** @description What a sign-out has ended. */
         SignOutCustomerResponse: {
@@ -7517,6 +7587,17 @@ export interface components {
             terms_text?: string;
             privacy_text?: string;
             legal_notice_text?: string;
+            /** @description Follows the greeting in the confirmation of a payment by card. */
+            purchase_email_text?: string;
+            /** @description Follows the greeting in an email with a claim link, unless that was bought by card or has been replaced. */
+            link_email_text?: string;
+        };
+        /** @description An email as a customer would get it. */
+        EmailPreview: {
+            /** @enum {string} */
+            language: "en" | "de" | "es" | "fr" | "ja" | "pt" | "zh";
+            subject: string;
+            text: string;
         };
         /** @description What can change about the brand. Null or an empty text removes a field. */
         SiteChanges: {
@@ -7539,6 +7620,9 @@ export interface components {
             terms_text?: string | null;
             privacy_text?: string | null;
             legal_notice_text?: string | null;
+            /** @description Plain text of up to 1,000 characters, like the next. */
+            purchase_email_text?: string | null;
+            link_email_text?: string | null;
         };
         /** @description What can change about an offer. */
         OfferChanges: {
@@ -10425,6 +10509,8 @@ export interface operations {
                 page_size?: components["schemas"]["PageSize"];
                 page_token?: components["schemas"]["PageToken"];
                 fields?: components["schemas"]["Fields"];
+                /** @description Only those with a pass that has this mark. */
+                payment?: components["schemas"]["CustomerPayment"];
             };
             header?: never;
             path?: never;
@@ -10481,6 +10567,8 @@ export interface operations {
                 order?: "name" | "recent" | "end";
                 /** @description Without it, the answer is 503 if the list is not complete. */
                 partial?: boolean;
+                /** @description As in ListCustomers. */
+                payment?: components["schemas"]["CustomerPayment"];
             };
             header?: never;
             path?: never;
@@ -13265,6 +13353,34 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Site"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    previewEmail: {
+        parameters: {
+            query?: {
+                /** @description The default is origin.mail_language. */
+                language?: "en" | "de" | "es" | "fr" | "ja" | "pt" | "zh";
+                fields?: components["schemas"]["Fields"];
+            };
+            header?: never;
+            path: {
+                /** @description One of purchase, membership and link. */
+                email: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description An email as a customer would get it. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EmailPreview"];
                 };
             };
             default: components["responses"]["Problem"];

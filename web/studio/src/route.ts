@@ -1,8 +1,8 @@
-// Which page the address names: /#/video/ID/gate is ['video', 'ID', 'gate'].
+// Which page the address names: /#/video/ID/gate is ['video', 'ID', 'gate']. Pages read a query themselves.
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { anyUnsaved, mayLeave } from './saving/unsaved';
 
-const parts = (): string[] => location.hash.replace(/^#\/?/, '').split('/').filter(Boolean).map(decodeURIComponent);
+const parts = (): string[] => location.hash.replace(/^#\/?|\?.*/g, '').split('/').filter(Boolean).map(decodeURIComponent);
 
 /** The address of a page, for links. */
 export const to = (...path: string[]): string => `#/${path.map(encodeURIComponent).join('/')}`;

@@ -49,8 +49,14 @@ type Customer struct {
 	Viewings []*CustomerViewing `protobuf:"bytes,11,rep,name=viewings,proto3" json:"viewings,omitempty"`
 	// Those of `wallets` that may be somebody else's, because a replaced link or a recovery took a pass from them.
 	DisplacedWallets []string `protobuf:"bytes,12,rep,name=displaced_wallets,json=displacedWallets,proto3" json:"displaced_wallets,omitempty"`
-	unknownFields    protoimpl.UnknownFields
-	sizeCache        protoimpl.SizeCache
+	// The marks of all their passes.
+	Payment []string `protobuf:"bytes,13,rep,name=payment,proto3" json:"payment,omitempty"`
+	// Only GetCustomer has it.
+	Diagnosis *CustomerDiagnosis `protobuf:"bytes,14,opt,name=diagnosis,proto3,oneof" json:"diagnosis,omitempty"`
+	// Up to 200 entries, the newest first. Only GetCustomer has them.
+	History       []*CustomerEntry `protobuf:"bytes,15,rep,name=history,proto3" json:"history,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Customer) Reset() {
@@ -167,6 +173,235 @@ func (x *Customer) GetDisplacedWallets() []string {
 	return nil
 }
 
+func (x *Customer) GetPayment() []string {
+	if x != nil {
+		return x.Payment
+	}
+	return nil
+}
+
+func (x *Customer) GetDiagnosis() *CustomerDiagnosis {
+	if x != nil {
+		return x.Diagnosis
+	}
+	return nil
+}
+
+func (x *Customer) GetHistory() []*CustomerEntry {
+	if x != nil {
+		return x.History
+	}
+	return nil
+}
+
+// The likeliest reason why a customer cannot watch.
+type CustomerDiagnosis struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Cause string                 `protobuf:"bytes,1,opt,name=cause,proto3" json:"cause,omitempty"`
+	// When the payment was due, the pass expired or the customer was kept out.
+	Time     *timestamppb.Timestamp `protobuf:"bytes,2,opt,name=time,proto3,oneof" json:"time,omitempty"`
+	PassName *string                `protobuf:"bytes,3,opt,name=pass_name,json=passName,proto3,oneof" json:"pass_name,omitempty"`
+	// Set if the pass still works although its payment has failed.
+	ValidUntil *timestamppb.Timestamp `protobuf:"bytes,4,opt,name=valid_until,json=validUntil,proto3,oneof" json:"valid_until,omitempty"`
+	// From which the customer was kept out.
+	Video         *string `protobuf:"bytes,5,opt,name=video,proto3,oneof" json:"video,omitempty"`
+	Title         *string `protobuf:"bytes,6,opt,name=title,proto3,oneof" json:"title,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CustomerDiagnosis) Reset() {
+	*x = CustomerDiagnosis{}
+	mi := &file_streamgate_api_v1_customer_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CustomerDiagnosis) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CustomerDiagnosis) ProtoMessage() {}
+
+func (x *CustomerDiagnosis) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_customer_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CustomerDiagnosis.ProtoReflect.Descriptor instead.
+func (*CustomerDiagnosis) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_customer_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *CustomerDiagnosis) GetCause() string {
+	if x != nil {
+		return x.Cause
+	}
+	return ""
+}
+
+func (x *CustomerDiagnosis) GetTime() *timestamppb.Timestamp {
+	if x != nil {
+		return x.Time
+	}
+	return nil
+}
+
+func (x *CustomerDiagnosis) GetPassName() string {
+	if x != nil && x.PassName != nil {
+		return *x.PassName
+	}
+	return ""
+}
+
+func (x *CustomerDiagnosis) GetValidUntil() *timestamppb.Timestamp {
+	if x != nil {
+		return x.ValidUntil
+	}
+	return nil
+}
+
+func (x *CustomerDiagnosis) GetVideo() string {
+	if x != nil && x.Video != nil {
+		return *x.Video
+	}
+	return ""
+}
+
+func (x *CustomerDiagnosis) GetTitle() string {
+	if x != nil && x.Title != nil {
+		return *x.Title
+	}
+	return ""
+}
+
+// A line of a customer's history.
+type CustomerEntry struct {
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	Time     *timestamppb.Timestamp `protobuf:"bytes,1,opt,name=time,proto3" json:"time,omitempty"`
+	Kind     string                 `protobuf:"bytes,2,opt,name=kind,proto3" json:"kind,omitempty"`
+	PassName *string                `protobuf:"bytes,3,opt,name=pass_name,json=passName,proto3,oneof" json:"pass_name,omitempty"`
+	// Negative if it went back.
+	Amount *string `protobuf:"bytes,4,opt,name=amount,proto3,oneof" json:"amount,omitempty"`
+	// Of a refusal or a cut-off.
+	Reason *string `protobuf:"bytes,5,opt,name=reason,proto3,oneof" json:"reason,omitempty"`
+	Video  *string `protobuf:"bytes,6,opt,name=video,proto3,oneof" json:"video,omitempty"`
+	Title  *string `protobuf:"bytes,7,opt,name=title,proto3,oneof" json:"title,omitempty"`
+	// These three describe a device that is signed in to their email account.
+	Browser       *string                `protobuf:"bytes,8,opt,name=browser,proto3,oneof" json:"browser,omitempty"`
+	System        *string                `protobuf:"bytes,9,opt,name=system,proto3,oneof" json:"system,omitempty"`
+	UsedAt        *timestamppb.Timestamp `protobuf:"bytes,10,opt,name=used_at,json=usedAt,proto3,oneof" json:"used_at,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CustomerEntry) Reset() {
+	*x = CustomerEntry{}
+	mi := &file_streamgate_api_v1_customer_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CustomerEntry) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CustomerEntry) ProtoMessage() {}
+
+func (x *CustomerEntry) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_customer_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CustomerEntry.ProtoReflect.Descriptor instead.
+func (*CustomerEntry) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_customer_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *CustomerEntry) GetTime() *timestamppb.Timestamp {
+	if x != nil {
+		return x.Time
+	}
+	return nil
+}
+
+func (x *CustomerEntry) GetKind() string {
+	if x != nil {
+		return x.Kind
+	}
+	return ""
+}
+
+func (x *CustomerEntry) GetPassName() string {
+	if x != nil && x.PassName != nil {
+		return *x.PassName
+	}
+	return ""
+}
+
+func (x *CustomerEntry) GetAmount() string {
+	if x != nil && x.Amount != nil {
+		return *x.Amount
+	}
+	return ""
+}
+
+func (x *CustomerEntry) GetReason() string {
+	if x != nil && x.Reason != nil {
+		return *x.Reason
+	}
+	return ""
+}
+
+func (x *CustomerEntry) GetVideo() string {
+	if x != nil && x.Video != nil {
+		return *x.Video
+	}
+	return ""
+}
+
+func (x *CustomerEntry) GetTitle() string {
+	if x != nil && x.Title != nil {
+		return *x.Title
+	}
+	return ""
+}
+
+func (x *CustomerEntry) GetBrowser() string {
+	if x != nil && x.Browser != nil {
+		return *x.Browser
+	}
+	return ""
+}
+
+func (x *CustomerEntry) GetSystem() string {
+	if x != nil && x.System != nil {
+		return *x.System
+	}
+	return ""
+}
+
+func (x *CustomerEntry) GetUsedAt() *timestamppb.Timestamp {
+	if x != nil {
+		return x.UsedAt
+	}
+	return nil
+}
+
 // A pass that a customer has, had or is owed.
 type CustomerPass struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
@@ -191,14 +426,16 @@ type CustomerPass struct {
 	// Only read for collections that were made here.
 	EndsAt *timestamppb.Timestamp `protobuf:"bytes,13,opt,name=ends_at,json=endsAt,proto3,oneof" json:"ends_at,omitempty"`
 	// The wallet is an email account, whose passkey the origin holds.
-	InAccount     *bool `protobuf:"varint,14,opt,name=in_account,json=inAccount,proto3,oneof" json:"in_account,omitempty"`
+	InAccount *bool `protobuf:"varint,14,opt,name=in_account,json=inAccount,proto3,oneof" json:"in_account,omitempty"`
+	// A member's last payment has failed, another order pays for the same time, or they have cancelled or withdrawn.
+	Payment       []string `protobuf:"bytes,15,rep,name=payment,proto3" json:"payment,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *CustomerPass) Reset() {
 	*x = CustomerPass{}
-	mi := &file_streamgate_api_v1_customer_proto_msgTypes[1]
+	mi := &file_streamgate_api_v1_customer_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -210,7 +447,7 @@ func (x *CustomerPass) String() string {
 func (*CustomerPass) ProtoMessage() {}
 
 func (x *CustomerPass) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_customer_proto_msgTypes[1]
+	mi := &file_streamgate_api_v1_customer_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -223,7 +460,7 @@ func (x *CustomerPass) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerPass.ProtoReflect.Descriptor instead.
 func (*CustomerPass) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_customer_proto_rawDescGZIP(), []int{1}
+	return file_streamgate_api_v1_customer_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *CustomerPass) GetChain() uint64 {
@@ -324,6 +561,13 @@ func (x *CustomerPass) GetInAccount() bool {
 	return false
 }
 
+func (x *CustomerPass) GetPayment() []string {
+	if x != nil {
+		return x.Payment
+	}
+	return nil
+}
+
 // The last time that a customer played a video.
 type CustomerViewing struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -337,7 +581,7 @@ type CustomerViewing struct {
 
 func (x *CustomerViewing) Reset() {
 	*x = CustomerViewing{}
-	mi := &file_streamgate_api_v1_customer_proto_msgTypes[2]
+	mi := &file_streamgate_api_v1_customer_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -349,7 +593,7 @@ func (x *CustomerViewing) String() string {
 func (*CustomerViewing) ProtoMessage() {}
 
 func (x *CustomerViewing) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_customer_proto_msgTypes[2]
+	mi := &file_streamgate_api_v1_customer_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -362,7 +606,7 @@ func (x *CustomerViewing) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerViewing.ProtoReflect.Descriptor instead.
 func (*CustomerViewing) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_customer_proto_rawDescGZIP(), []int{2}
+	return file_streamgate_api_v1_customer_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *CustomerViewing) GetVideo() string {
@@ -397,17 +641,19 @@ type ListCustomersRequest struct {
 	// Only those who have watched any video, or have not.
 	Watched string `protobuf:"bytes,4,opt,name=watched,proto3" json:"watched,omitempty"`
 	// The default is name. With recent, the last order, gift or viewing counts. With end, the next end comes first.
-	Order         string                 `protobuf:"bytes,5,opt,name=order,proto3" json:"order,omitempty"`
-	PageSize      int32                  `protobuf:"varint,6,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
-	PageToken     string                 `protobuf:"bytes,7,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
-	Fields        *fieldmaskpb.FieldMask `protobuf:"bytes,8,opt,name=fields,proto3" json:"fields,omitempty"`
+	Order     string                 `protobuf:"bytes,5,opt,name=order,proto3" json:"order,omitempty"`
+	PageSize  int32                  `protobuf:"varint,6,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
+	PageToken string                 `protobuf:"bytes,7,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
+	Fields    *fieldmaskpb.FieldMask `protobuf:"bytes,8,opt,name=fields,proto3" json:"fields,omitempty"`
+	// Only those with a pass that has this mark.
+	Payment       string `protobuf:"bytes,9,opt,name=payment,proto3" json:"payment,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ListCustomersRequest) Reset() {
 	*x = ListCustomersRequest{}
-	mi := &file_streamgate_api_v1_customer_proto_msgTypes[3]
+	mi := &file_streamgate_api_v1_customer_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -419,7 +665,7 @@ func (x *ListCustomersRequest) String() string {
 func (*ListCustomersRequest) ProtoMessage() {}
 
 func (x *ListCustomersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_customer_proto_msgTypes[3]
+	mi := &file_streamgate_api_v1_customer_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -432,7 +678,7 @@ func (x *ListCustomersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCustomersRequest.ProtoReflect.Descriptor instead.
 func (*ListCustomersRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_customer_proto_rawDescGZIP(), []int{3}
+	return file_streamgate_api_v1_customer_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *ListCustomersRequest) GetQ() string {
@@ -491,6 +737,13 @@ func (x *ListCustomersRequest) GetFields() *fieldmaskpb.FieldMask {
 	return nil
 }
 
+func (x *ListCustomersRequest) GetPayment() string {
+	if x != nil {
+		return x.Payment
+	}
+	return ""
+}
+
 // A page of customers.
 type ListCustomersResponse struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
@@ -505,13 +758,15 @@ type ListCustomersResponse struct {
 	Complete bool `protobuf:"varint,5,opt,name=complete,proto3" json:"complete,omitempty"`
 	// Missing on the last page.
 	NextPageToken *string `protobuf:"bytes,6,opt,name=next_page_token,json=nextPageToken,proto3,oneof" json:"next_page_token,omitempty"`
+	// How many customers have each mark of `payment`, whatever the filters are.
+	Payments      map[string]int32 `protobuf:"bytes,7,rep,name=payments,proto3" json:"payments,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ListCustomersResponse) Reset() {
 	*x = ListCustomersResponse{}
-	mi := &file_streamgate_api_v1_customer_proto_msgTypes[4]
+	mi := &file_streamgate_api_v1_customer_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -523,7 +778,7 @@ func (x *ListCustomersResponse) String() string {
 func (*ListCustomersResponse) ProtoMessage() {}
 
 func (x *ListCustomersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_customer_proto_msgTypes[4]
+	mi := &file_streamgate_api_v1_customer_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -536,7 +791,7 @@ func (x *ListCustomersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCustomersResponse.ProtoReflect.Descriptor instead.
 func (*ListCustomersResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_customer_proto_rawDescGZIP(), []int{4}
+	return file_streamgate_api_v1_customer_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *ListCustomersResponse) GetCustomers() []*Customer {
@@ -581,6 +836,13 @@ func (x *ListCustomersResponse) GetNextPageToken() string {
 	return ""
 }
 
+func (x *ListCustomersResponse) GetPayments() map[string]int32 {
+	if x != nil {
+		return x.Payments
+	}
+	return nil
+}
+
 type GetCustomerRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// An id or a wallet.
@@ -592,7 +854,7 @@ type GetCustomerRequest struct {
 
 func (x *GetCustomerRequest) Reset() {
 	*x = GetCustomerRequest{}
-	mi := &file_streamgate_api_v1_customer_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_customer_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -604,7 +866,7 @@ func (x *GetCustomerRequest) String() string {
 func (*GetCustomerRequest) ProtoMessage() {}
 
 func (x *GetCustomerRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_customer_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_customer_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -617,7 +879,7 @@ func (x *GetCustomerRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetCustomerRequest.ProtoReflect.Descriptor instead.
 func (*GetCustomerRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_customer_proto_rawDescGZIP(), []int{5}
+	return file_streamgate_api_v1_customer_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *GetCustomerRequest) GetCustomer() string {
@@ -643,14 +905,16 @@ type ExportCustomersRequest struct {
 	Watched string `protobuf:"bytes,4,opt,name=watched,proto3" json:"watched,omitempty"`
 	Order   string `protobuf:"bytes,5,opt,name=order,proto3" json:"order,omitempty"`
 	// Without it, the answer is 503 if the list is not complete.
-	Partial       bool `protobuf:"varint,6,opt,name=partial,proto3" json:"partial,omitempty"`
+	Partial bool `protobuf:"varint,6,opt,name=partial,proto3" json:"partial,omitempty"`
+	// As in ListCustomers.
+	Payment       string `protobuf:"bytes,7,opt,name=payment,proto3" json:"payment,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ExportCustomersRequest) Reset() {
 	*x = ExportCustomersRequest{}
-	mi := &file_streamgate_api_v1_customer_proto_msgTypes[6]
+	mi := &file_streamgate_api_v1_customer_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -662,7 +926,7 @@ func (x *ExportCustomersRequest) String() string {
 func (*ExportCustomersRequest) ProtoMessage() {}
 
 func (x *ExportCustomersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_customer_proto_msgTypes[6]
+	mi := &file_streamgate_api_v1_customer_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -675,7 +939,7 @@ func (x *ExportCustomersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExportCustomersRequest.ProtoReflect.Descriptor instead.
 func (*ExportCustomersRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_customer_proto_rawDescGZIP(), []int{6}
+	return file_streamgate_api_v1_customer_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *ExportCustomersRequest) GetQ() string {
@@ -720,6 +984,13 @@ func (x *ExportCustomersRequest) GetPartial() bool {
 	return false
 }
 
+func (x *ExportCustomersRequest) GetPayment() string {
+	if x != nil {
+		return x.Payment
+	}
+	return ""
+}
+
 type SignOutCustomerRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Customer      string                 `protobuf:"bytes,1,opt,name=customer,proto3" json:"customer,omitempty"`
@@ -729,7 +1000,7 @@ type SignOutCustomerRequest struct {
 
 func (x *SignOutCustomerRequest) Reset() {
 	*x = SignOutCustomerRequest{}
-	mi := &file_streamgate_api_v1_customer_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_customer_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -741,7 +1012,7 @@ func (x *SignOutCustomerRequest) String() string {
 func (*SignOutCustomerRequest) ProtoMessage() {}
 
 func (x *SignOutCustomerRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_customer_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_customer_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -754,7 +1025,7 @@ func (x *SignOutCustomerRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SignOutCustomerRequest.ProtoReflect.Descriptor instead.
 func (*SignOutCustomerRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_customer_proto_rawDescGZIP(), []int{7}
+	return file_streamgate_api_v1_customer_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *SignOutCustomerRequest) GetCustomer() string {
@@ -774,7 +1045,7 @@ type SignOutCustomerResponse struct {
 
 func (x *SignOutCustomerResponse) Reset() {
 	*x = SignOutCustomerResponse{}
-	mi := &file_streamgate_api_v1_customer_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_customer_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -786,7 +1057,7 @@ func (x *SignOutCustomerResponse) String() string {
 func (*SignOutCustomerResponse) ProtoMessage() {}
 
 func (x *SignOutCustomerResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_customer_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_customer_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -799,7 +1070,7 @@ func (x *SignOutCustomerResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SignOutCustomerResponse.ProtoReflect.Descriptor instead.
 func (*SignOutCustomerResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_customer_proto_rawDescGZIP(), []int{8}
+	return file_streamgate_api_v1_customer_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *SignOutCustomerResponse) GetDevices() int32 {
@@ -822,7 +1093,7 @@ type ListCustomersResponse_PassCount struct {
 
 func (x *ListCustomersResponse_PassCount) Reset() {
 	*x = ListCustomersResponse_PassCount{}
-	mi := &file_streamgate_api_v1_customer_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_customer_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -834,7 +1105,7 @@ func (x *ListCustomersResponse_PassCount) String() string {
 func (*ListCustomersResponse_PassCount) ProtoMessage() {}
 
 func (x *ListCustomersResponse_PassCount) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_customer_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_customer_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -847,7 +1118,7 @@ func (x *ListCustomersResponse_PassCount) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCustomersResponse_PassCount.ProtoReflect.Descriptor instead.
 func (*ListCustomersResponse_PassCount) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_customer_proto_rawDescGZIP(), []int{4, 0}
+	return file_streamgate_api_v1_customer_proto_rawDescGZIP(), []int{6, 0}
 }
 
 func (x *ListCustomersResponse_PassCount) GetChain() uint64 {
@@ -882,7 +1153,7 @@ var File_streamgate_api_v1_customer_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_customer_proto_rawDesc = "" +
 	"\n" +
-	" streamgate/api/v1/customer.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x19google/api/httpbody.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xf7\x04\n" +
+	" streamgate/api/v1/customer.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x19google/api/httpbody.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xc5\x06\n" +
 	"\bCustomer\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x17\n" +
 	"\x04name\x18\x02 \x01(\tH\x00R\x04name\x88\x01\x01\x12\x19\n" +
@@ -900,13 +1171,58 @@ const file_streamgate_api_v1_customer_proto_rawDesc = "" +
 	" \x01(\x05R\tpassCount\x12F\n" +
 	"\bviewings\x18\v \x03(\v2\".streamgate.api.v1.CustomerViewingB\x06\x8a\xe7\x18\x02h\x01R\bviewings\x12<\n" +
 	"\x11displaced_wallets\x18\f \x03(\tB\x0f\x8a\xe7\x18\v\n" +
-	"\aAddressh\x01R\x10displacedWalletsB\a\n" +
+	"\aAddressh\x01R\x10displacedWallets\x121\n" +
+	"\apayment\x18\r \x03(\tB\x17\x8a\xe7\x18\x13\n" +
+	"\x0fCustomerPaymenth\x01R\apayment\x12G\n" +
+	"\tdiagnosis\x18\x0e \x01(\v2$.streamgate.api.v1.CustomerDiagnosisH\x05R\tdiagnosis\x88\x01\x01\x12B\n" +
+	"\ahistory\x18\x0f \x03(\v2 .streamgate.api.v1.CustomerEntryB\x06\x8a\xe7\x18\x02h\x01R\ahistoryB\a\n" +
 	"\x05_nameB\b\n" +
 	"\x06_emailB\b\n" +
 	"\x06_sinceB\n" +
 	"\n" +
 	"\b_ends_atB\x0f\n" +
-	"\r_last_viewing\"\xd8\x05\n" +
+	"\r_last_viewingB\f\n" +
+	"\n" +
+	"_diagnosis\"\xc8\x02\n" +
+	"\x11CustomerDiagnosis\x12)\n" +
+	"\x05cause\x18\x01 \x01(\tB\x13\x8a\xe7\x18\x0f\n" +
+	"\rCustomerCauseR\x05cause\x123\n" +
+	"\x04time\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampH\x00R\x04time\x88\x01\x01\x12 \n" +
+	"\tpass_name\x18\x03 \x01(\tH\x01R\bpassName\x88\x01\x01\x12@\n" +
+	"\vvalid_until\x18\x04 \x01(\v2\x1a.google.protobuf.TimestampH\x02R\n" +
+	"validUntil\x88\x01\x01\x12\x19\n" +
+	"\x05video\x18\x05 \x01(\tH\x03R\x05video\x88\x01\x01\x12\x19\n" +
+	"\x05title\x18\x06 \x01(\tH\x04R\x05title\x88\x01\x01B\a\n" +
+	"\x05_timeB\f\n" +
+	"\n" +
+	"_pass_nameB\x0e\n" +
+	"\f_valid_untilB\b\n" +
+	"\x06_videoB\b\n" +
+	"\x06_title\"\xfa\x04\n" +
+	"\rCustomerEntry\x12.\n" +
+	"\x04time\x18\x01 \x01(\v2\x1a.google.protobuf.TimestampR\x04time\x12\xc0\x01\n" +
+	"\x04kind\x18\x02 \x01(\tB\xab\x01\x8a\xe7\x18\xa6\x01\x12\xa3\x01paid refunded disputed payment_failed cancelled withdrawn link_created received link_replaced recovered moved expired taken_back signed_in refused cut_off restoredR\x04kind\x12 \n" +
+	"\tpass_name\x18\x03 \x01(\tH\x00R\bpassName\x88\x01\x01\x12\x1b\n" +
+	"\x06amount\x18\x04 \x01(\tH\x01R\x06amount\x88\x01\x01\x120\n" +
+	"\x06reason\x18\x05 \x01(\tB\x13\x8a\xe7\x18\x0f\n" +
+	"\rCustomerCauseH\x02R\x06reason\x88\x01\x01\x12\x19\n" +
+	"\x05video\x18\x06 \x01(\tH\x03R\x05video\x88\x01\x01\x12\x19\n" +
+	"\x05title\x18\a \x01(\tH\x04R\x05title\x88\x01\x01\x12\x1d\n" +
+	"\abrowser\x18\b \x01(\tH\x05R\abrowser\x88\x01\x01\x12\x1b\n" +
+	"\x06system\x18\t \x01(\tH\x06R\x06system\x88\x01\x01\x128\n" +
+	"\aused_at\x18\n" +
+	" \x01(\v2\x1a.google.protobuf.TimestampH\aR\x06usedAt\x88\x01\x01B\f\n" +
+	"\n" +
+	"_pass_nameB\t\n" +
+	"\a_amountB\t\n" +
+	"\a_reasonB\b\n" +
+	"\x06_videoB\b\n" +
+	"\x06_titleB\n" +
+	"\n" +
+	"\b_browserB\t\n" +
+	"\a_systemB\n" +
+	"\n" +
+	"\b_used_at\"\x8b\x06\n" +
 	"\fCustomerPass\x12\x14\n" +
 	"\x05chain\x18\x01 \x01(\x04R\x05chain\x12)\n" +
 	"\bcontract\x18\x02 \x01(\tB\r\x8a\xe7\x18\t\n" +
@@ -926,7 +1242,9 @@ const file_streamgate_api_v1_customer_proto_rawDesc = "" +
 	"\x05since\x18\f \x01(\v2\x1a.google.protobuf.TimestampH\aR\x05since\x88\x01\x01\x128\n" +
 	"\aends_at\x18\r \x01(\v2\x1a.google.protobuf.TimestampH\bR\x06endsAt\x88\x01\x01\x12\"\n" +
 	"\n" +
-	"in_account\x18\x0e \x01(\bH\tR\tinAccount\x88\x01\x01B\f\n" +
+	"in_account\x18\x0e \x01(\bH\tR\tinAccount\x88\x01\x01\x121\n" +
+	"\apayment\x18\x0f \x03(\tB\x17\x8a\xe7\x18\x13\n" +
+	"\x0fCustomerPaymenth\x01R\apaymentB\f\n" +
 	"\n" +
 	"_pass_nameB\t\n" +
 	"\a_reasonB\t\n" +
@@ -944,7 +1262,7 @@ const file_streamgate_api_v1_customer_proto_rawDesc = "" +
 	"\x05video\x18\x01 \x01(\tR\x05video\x12\x19\n" +
 	"\x05title\x18\x02 \x01(\tH\x00R\x05title\x88\x01\x01\x12.\n" +
 	"\x04time\x18\x03 \x01(\v2\x1a.google.protobuf.TimestampR\x04timeB\b\n" +
-	"\x06_title\"\xef\x02\n" +
+	"\x06_title\"\xa0\x03\n" +
 	"\x14ListCustomersRequest\x12\x15\n" +
 	"\x01q\x18\x01 \x01(\tB\a\x8a\xe7\x18\x03@\xf4\x03R\x01q\x12!\n" +
 	"\x04pass\x18\x02 \x01(\tB\r\x8a\xe7\x18\t\n" +
@@ -960,14 +1278,17 @@ const file_streamgate_api_v1_customer_proto_rawDesc = "" +
 	"page_token\x18\a \x01(\tB\x0f\x8a\xe7\x18\v\n" +
 	"\tPageTokenR\tpageToken\x12@\n" +
 	"\x06fields\x18\b \x01(\v2\x1a.google.protobuf.FieldMaskB\f\x8a\xe7\x18\b\n" +
-	"\x06FieldsR\x06fields\"\xac\x05\n" +
+	"\x06FieldsR\x06fields\x12/\n" +
+	"\apayment\x18\t \x01(\tB\x15\x8a\xe7\x18\x11\n" +
+	"\x0fCustomerPaymentR\apayment\"\xbd\x06\n" +
 	"\x15ListCustomersResponse\x129\n" +
 	"\tcustomers\x18\x01 \x03(\v2\x1b.streamgate.api.v1.CustomerR\tcustomers\x12\x14\n" +
 	"\x05total\x18\x02 \x01(\x05R\x05total\x12L\n" +
 	"\x06counts\x18\x03 \x03(\v24.streamgate.api.v1.ListCustomersResponse.CountsEntryR\x06counts\x12J\n" +
 	"\x06passes\x18\x04 \x03(\v22.streamgate.api.v1.ListCustomersResponse.PassCountR\x06passes\x12\x1a\n" +
 	"\bcomplete\x18\x05 \x01(\bR\bcomplete\x12+\n" +
-	"\x0fnext_page_token\x18\x06 \x01(\tH\x00R\rnextPageToken\x88\x01\x01\x1a\x8f\x02\n" +
+	"\x0fnext_page_token\x18\x06 \x01(\tH\x00R\rnextPageToken\x88\x01\x01\x12R\n" +
+	"\bpayments\x18\a \x03(\v26.streamgate.api.v1.ListCustomersResponse.PaymentsEntryR\bpayments\x1a\x8f\x02\n" +
 	"\tPassCount\x12\x14\n" +
 	"\x05chain\x18\x01 \x01(\x04R\x05chain\x12)\n" +
 	"\bcontract\x18\x02 \x01(\tB\r\x8a\xe7\x18\t\n" +
@@ -981,12 +1302,15 @@ const file_streamgate_api_v1_customer_proto_rawDesc = "" +
 	"_pass_name\x1a9\n" +
 	"\vCountsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\x05R\x05value:\x028\x01\x1a;\n" +
+	"\rPaymentsEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\x05R\x05value:\x028\x01B\x12\n" +
 	"\x10_next_page_token\"r\n" +
 	"\x12GetCustomerRequest\x12\x1a\n" +
 	"\bcustomer\x18\x01 \x01(\tR\bcustomer\x12@\n" +
 	"\x06fields\x18\x02 \x01(\v2\x1a.google.protobuf.FieldMaskB\f\x8a\xe7\x18\b\n" +
-	"\x06FieldsR\x06fields\"\xec\x01\n" +
+	"\x06FieldsR\x06fields\"\x9d\x02\n" +
 	"\x16ExportCustomersRequest\x12\x15\n" +
 	"\x01q\x18\x01 \x01(\tB\a\x8a\xe7\x18\x03@\xf4\x03R\x01q\x12!\n" +
 	"\x04pass\x18\x02 \x01(\tB\r\x8a\xe7\x18\t\n" +
@@ -995,7 +1319,9 @@ const file_streamgate_api_v1_customer_proto_rawDesc = "" +
 	"\rCustomerStateR\x05state\x12&\n" +
 	"\awatched\x18\x04 \x01(\tB\f\x8a\xe7\x18\b\x12\x06yes noR\awatched\x12+\n" +
 	"\x05order\x18\x05 \x01(\tB\x15\x8a\xe7\x18\x11\x12\x0fname recent endR\x05order\x12\x18\n" +
-	"\apartial\x18\x06 \x01(\bR\apartial\"4\n" +
+	"\apartial\x18\x06 \x01(\bR\apartial\x12/\n" +
+	"\apayment\x18\a \x01(\tB\x15\x8a\xe7\x18\x11\n" +
+	"\x0fCustomerPaymentR\apayment\"4\n" +
 	"\x16SignOutCustomerRequest\x12\x1a\n" +
 	"\bcustomer\x18\x01 \x01(\tR\bcustomer\"3\n" +
 	"\x17SignOutCustomerResponse\x12\x18\n" +
@@ -1005,8 +1331,10 @@ const file_streamgate_api_v1_customer_proto_rawDesc = "" +
 	"\vGetCustomer\x12%.streamgate.api.v1.GetCustomerRequest\x1a\x1b.streamgate.api.v1.Customer\" \x82\xd3\xe4\x93\x02\x1a\x12\x18/v1/customers/{customer}\x12p\n" +
 	"\x0fExportCustomers\x12).streamgate.api.v1.ExportCustomersRequest\x1a\x14.google.api.HttpBody\"\x1c\x82\xd3\xe4\x93\x02\x16\x12\x14/v1/customers:export\x12\x92\x01\n" +
 	"\x0fSignOutCustomer\x12).streamgate.api.v1.SignOutCustomerRequest\x1a*.streamgate.api.v1.SignOutCustomerResponse\"(\x82\xd3\xe4\x93\x02\"\" /v1/customers/{customer}:signOut\x1a\n" +
-	"\x8a\xe7\x18\x06passesB\x8f\x01\x8a\xe7\x18K\n" +
-	"\rCustomerState\x1a:\x128held arriving failed unclaimed taking_back expired endedZ>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
+	"\x8a\xe7\x18\x06passesB\xf8\x02\x8a\xe7\x18K\n" +
+	"\rCustomerState\x1a:\x128held arriving failed unclaimed taking_back expired ended\x8a\xe7\x18/\n" +
+	"\x0fCustomerPayment\x1a\x1c\x12\x1afailed duplicate cancelled\x8a\xe7\x18\xb1\x01\n" +
+	"\rCustomerCause\x1a\x9f\x01\x12\x9c\x01none payment_failed unclaimed arriving not_arrived refunded disputed stranded expired ended pass_elsewhere seats_taken site_not_allowed rule_changed no_passZ>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
 
 var (
 	file_streamgate_api_v1_customer_proto_rawDescOnce sync.Once
@@ -1020,52 +1348,62 @@ func file_streamgate_api_v1_customer_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_customer_proto_rawDescData
 }
 
-var file_streamgate_api_v1_customer_proto_msgTypes = make([]protoimpl.MessageInfo, 12)
+var file_streamgate_api_v1_customer_proto_msgTypes = make([]protoimpl.MessageInfo, 15)
 var file_streamgate_api_v1_customer_proto_goTypes = []any{
 	(*Customer)(nil),                        // 0: streamgate.api.v1.Customer
-	(*CustomerPass)(nil),                    // 1: streamgate.api.v1.CustomerPass
-	(*CustomerViewing)(nil),                 // 2: streamgate.api.v1.CustomerViewing
-	(*ListCustomersRequest)(nil),            // 3: streamgate.api.v1.ListCustomersRequest
-	(*ListCustomersResponse)(nil),           // 4: streamgate.api.v1.ListCustomersResponse
-	(*GetCustomerRequest)(nil),              // 5: streamgate.api.v1.GetCustomerRequest
-	(*ExportCustomersRequest)(nil),          // 6: streamgate.api.v1.ExportCustomersRequest
-	(*SignOutCustomerRequest)(nil),          // 7: streamgate.api.v1.SignOutCustomerRequest
-	(*SignOutCustomerResponse)(nil),         // 8: streamgate.api.v1.SignOutCustomerResponse
-	(*ListCustomersResponse_PassCount)(nil), // 9: streamgate.api.v1.ListCustomersResponse.PassCount
-	nil,                                     // 10: streamgate.api.v1.ListCustomersResponse.CountsEntry
-	nil,                                     // 11: streamgate.api.v1.ListCustomersResponse.PassCount.CountsEntry
-	(*timestamppb.Timestamp)(nil),           // 12: google.protobuf.Timestamp
-	(*fieldmaskpb.FieldMask)(nil),           // 13: google.protobuf.FieldMask
-	(*httpbody.HttpBody)(nil),               // 14: google.api.HttpBody
+	(*CustomerDiagnosis)(nil),               // 1: streamgate.api.v1.CustomerDiagnosis
+	(*CustomerEntry)(nil),                   // 2: streamgate.api.v1.CustomerEntry
+	(*CustomerPass)(nil),                    // 3: streamgate.api.v1.CustomerPass
+	(*CustomerViewing)(nil),                 // 4: streamgate.api.v1.CustomerViewing
+	(*ListCustomersRequest)(nil),            // 5: streamgate.api.v1.ListCustomersRequest
+	(*ListCustomersResponse)(nil),           // 6: streamgate.api.v1.ListCustomersResponse
+	(*GetCustomerRequest)(nil),              // 7: streamgate.api.v1.GetCustomerRequest
+	(*ExportCustomersRequest)(nil),          // 8: streamgate.api.v1.ExportCustomersRequest
+	(*SignOutCustomerRequest)(nil),          // 9: streamgate.api.v1.SignOutCustomerRequest
+	(*SignOutCustomerResponse)(nil),         // 10: streamgate.api.v1.SignOutCustomerResponse
+	(*ListCustomersResponse_PassCount)(nil), // 11: streamgate.api.v1.ListCustomersResponse.PassCount
+	nil,                                     // 12: streamgate.api.v1.ListCustomersResponse.CountsEntry
+	nil,                                     // 13: streamgate.api.v1.ListCustomersResponse.PaymentsEntry
+	nil,                                     // 14: streamgate.api.v1.ListCustomersResponse.PassCount.CountsEntry
+	(*timestamppb.Timestamp)(nil),           // 15: google.protobuf.Timestamp
+	(*fieldmaskpb.FieldMask)(nil),           // 16: google.protobuf.FieldMask
+	(*httpbody.HttpBody)(nil),               // 17: google.api.HttpBody
 }
 var file_streamgate_api_v1_customer_proto_depIdxs = []int32{
-	12, // 0: streamgate.api.v1.Customer.since:type_name -> google.protobuf.Timestamp
-	12, // 1: streamgate.api.v1.Customer.ends_at:type_name -> google.protobuf.Timestamp
-	2,  // 2: streamgate.api.v1.Customer.last_viewing:type_name -> streamgate.api.v1.CustomerViewing
-	1,  // 3: streamgate.api.v1.Customer.passes:type_name -> streamgate.api.v1.CustomerPass
-	2,  // 4: streamgate.api.v1.Customer.viewings:type_name -> streamgate.api.v1.CustomerViewing
-	12, // 5: streamgate.api.v1.CustomerPass.since:type_name -> google.protobuf.Timestamp
-	12, // 6: streamgate.api.v1.CustomerPass.ends_at:type_name -> google.protobuf.Timestamp
-	12, // 7: streamgate.api.v1.CustomerViewing.time:type_name -> google.protobuf.Timestamp
-	13, // 8: streamgate.api.v1.ListCustomersRequest.fields:type_name -> google.protobuf.FieldMask
-	0,  // 9: streamgate.api.v1.ListCustomersResponse.customers:type_name -> streamgate.api.v1.Customer
-	10, // 10: streamgate.api.v1.ListCustomersResponse.counts:type_name -> streamgate.api.v1.ListCustomersResponse.CountsEntry
-	9,  // 11: streamgate.api.v1.ListCustomersResponse.passes:type_name -> streamgate.api.v1.ListCustomersResponse.PassCount
-	13, // 12: streamgate.api.v1.GetCustomerRequest.fields:type_name -> google.protobuf.FieldMask
-	11, // 13: streamgate.api.v1.ListCustomersResponse.PassCount.counts:type_name -> streamgate.api.v1.ListCustomersResponse.PassCount.CountsEntry
-	3,  // 14: streamgate.api.v1.CustomerService.ListCustomers:input_type -> streamgate.api.v1.ListCustomersRequest
-	5,  // 15: streamgate.api.v1.CustomerService.GetCustomer:input_type -> streamgate.api.v1.GetCustomerRequest
-	6,  // 16: streamgate.api.v1.CustomerService.ExportCustomers:input_type -> streamgate.api.v1.ExportCustomersRequest
-	7,  // 17: streamgate.api.v1.CustomerService.SignOutCustomer:input_type -> streamgate.api.v1.SignOutCustomerRequest
-	4,  // 18: streamgate.api.v1.CustomerService.ListCustomers:output_type -> streamgate.api.v1.ListCustomersResponse
-	0,  // 19: streamgate.api.v1.CustomerService.GetCustomer:output_type -> streamgate.api.v1.Customer
-	14, // 20: streamgate.api.v1.CustomerService.ExportCustomers:output_type -> google.api.HttpBody
-	8,  // 21: streamgate.api.v1.CustomerService.SignOutCustomer:output_type -> streamgate.api.v1.SignOutCustomerResponse
-	18, // [18:22] is the sub-list for method output_type
-	14, // [14:18] is the sub-list for method input_type
-	14, // [14:14] is the sub-list for extension type_name
-	14, // [14:14] is the sub-list for extension extendee
-	0,  // [0:14] is the sub-list for field type_name
+	15, // 0: streamgate.api.v1.Customer.since:type_name -> google.protobuf.Timestamp
+	15, // 1: streamgate.api.v1.Customer.ends_at:type_name -> google.protobuf.Timestamp
+	4,  // 2: streamgate.api.v1.Customer.last_viewing:type_name -> streamgate.api.v1.CustomerViewing
+	3,  // 3: streamgate.api.v1.Customer.passes:type_name -> streamgate.api.v1.CustomerPass
+	4,  // 4: streamgate.api.v1.Customer.viewings:type_name -> streamgate.api.v1.CustomerViewing
+	1,  // 5: streamgate.api.v1.Customer.diagnosis:type_name -> streamgate.api.v1.CustomerDiagnosis
+	2,  // 6: streamgate.api.v1.Customer.history:type_name -> streamgate.api.v1.CustomerEntry
+	15, // 7: streamgate.api.v1.CustomerDiagnosis.time:type_name -> google.protobuf.Timestamp
+	15, // 8: streamgate.api.v1.CustomerDiagnosis.valid_until:type_name -> google.protobuf.Timestamp
+	15, // 9: streamgate.api.v1.CustomerEntry.time:type_name -> google.protobuf.Timestamp
+	15, // 10: streamgate.api.v1.CustomerEntry.used_at:type_name -> google.protobuf.Timestamp
+	15, // 11: streamgate.api.v1.CustomerPass.since:type_name -> google.protobuf.Timestamp
+	15, // 12: streamgate.api.v1.CustomerPass.ends_at:type_name -> google.protobuf.Timestamp
+	15, // 13: streamgate.api.v1.CustomerViewing.time:type_name -> google.protobuf.Timestamp
+	16, // 14: streamgate.api.v1.ListCustomersRequest.fields:type_name -> google.protobuf.FieldMask
+	0,  // 15: streamgate.api.v1.ListCustomersResponse.customers:type_name -> streamgate.api.v1.Customer
+	12, // 16: streamgate.api.v1.ListCustomersResponse.counts:type_name -> streamgate.api.v1.ListCustomersResponse.CountsEntry
+	11, // 17: streamgate.api.v1.ListCustomersResponse.passes:type_name -> streamgate.api.v1.ListCustomersResponse.PassCount
+	13, // 18: streamgate.api.v1.ListCustomersResponse.payments:type_name -> streamgate.api.v1.ListCustomersResponse.PaymentsEntry
+	16, // 19: streamgate.api.v1.GetCustomerRequest.fields:type_name -> google.protobuf.FieldMask
+	14, // 20: streamgate.api.v1.ListCustomersResponse.PassCount.counts:type_name -> streamgate.api.v1.ListCustomersResponse.PassCount.CountsEntry
+	5,  // 21: streamgate.api.v1.CustomerService.ListCustomers:input_type -> streamgate.api.v1.ListCustomersRequest
+	7,  // 22: streamgate.api.v1.CustomerService.GetCustomer:input_type -> streamgate.api.v1.GetCustomerRequest
+	8,  // 23: streamgate.api.v1.CustomerService.ExportCustomers:input_type -> streamgate.api.v1.ExportCustomersRequest
+	9,  // 24: streamgate.api.v1.CustomerService.SignOutCustomer:input_type -> streamgate.api.v1.SignOutCustomerRequest
+	6,  // 25: streamgate.api.v1.CustomerService.ListCustomers:output_type -> streamgate.api.v1.ListCustomersResponse
+	0,  // 26: streamgate.api.v1.CustomerService.GetCustomer:output_type -> streamgate.api.v1.Customer
+	17, // 27: streamgate.api.v1.CustomerService.ExportCustomers:output_type -> google.api.HttpBody
+	10, // 28: streamgate.api.v1.CustomerService.SignOutCustomer:output_type -> streamgate.api.v1.SignOutCustomerResponse
+	25, // [25:29] is the sub-list for method output_type
+	21, // [21:25] is the sub-list for method input_type
+	21, // [21:21] is the sub-list for extension type_name
+	21, // [21:21] is the sub-list for extension extendee
+	0,  // [0:21] is the sub-list for field type_name
 }
 
 func init() { file_streamgate_api_v1_customer_proto_init() }
@@ -1077,15 +1415,17 @@ func file_streamgate_api_v1_customer_proto_init() {
 	file_streamgate_api_v1_customer_proto_msgTypes[0].OneofWrappers = []any{}
 	file_streamgate_api_v1_customer_proto_msgTypes[1].OneofWrappers = []any{}
 	file_streamgate_api_v1_customer_proto_msgTypes[2].OneofWrappers = []any{}
+	file_streamgate_api_v1_customer_proto_msgTypes[3].OneofWrappers = []any{}
 	file_streamgate_api_v1_customer_proto_msgTypes[4].OneofWrappers = []any{}
-	file_streamgate_api_v1_customer_proto_msgTypes[9].OneofWrappers = []any{}
+	file_streamgate_api_v1_customer_proto_msgTypes[6].OneofWrappers = []any{}
+	file_streamgate_api_v1_customer_proto_msgTypes[11].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_customer_proto_rawDesc), len(file_streamgate_api_v1_customer_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   12,
+			NumMessages:   15,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

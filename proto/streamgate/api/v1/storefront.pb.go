@@ -51,8 +51,12 @@ type Site struct {
 	TermsText       *string `protobuf:"bytes,12,opt,name=terms_text,json=termsText,proto3,oneof" json:"terms_text,omitempty"`
 	PrivacyText     *string `protobuf:"bytes,13,opt,name=privacy_text,json=privacyText,proto3,oneof" json:"privacy_text,omitempty"`
 	LegalNoticeText *string `protobuf:"bytes,14,opt,name=legal_notice_text,json=legalNoticeText,proto3,oneof" json:"legal_notice_text,omitempty"`
-	unknownFields   protoimpl.UnknownFields
-	sizeCache       protoimpl.SizeCache
+	// Follows the greeting in the confirmation of a payment by card.
+	PurchaseEmailText *string `protobuf:"bytes,15,opt,name=purchase_email_text,json=purchaseEmailText,proto3,oneof" json:"purchase_email_text,omitempty"`
+	// Follows the greeting in an email with a claim link, unless that was bought by card or has been replaced.
+	LinkEmailText *string `protobuf:"bytes,16,opt,name=link_email_text,json=linkEmailText,proto3,oneof" json:"link_email_text,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Site) Reset() {
@@ -183,6 +187,81 @@ func (x *Site) GetLegalNoticeText() string {
 	return ""
 }
 
+func (x *Site) GetPurchaseEmailText() string {
+	if x != nil && x.PurchaseEmailText != nil {
+		return *x.PurchaseEmailText
+	}
+	return ""
+}
+
+func (x *Site) GetLinkEmailText() string {
+	if x != nil && x.LinkEmailText != nil {
+		return *x.LinkEmailText
+	}
+	return ""
+}
+
+// An email as a customer would get it.
+type EmailPreview struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Language      string                 `protobuf:"bytes,1,opt,name=language,proto3" json:"language,omitempty"`
+	Subject       string                 `protobuf:"bytes,2,opt,name=subject,proto3" json:"subject,omitempty"`
+	Text          string                 `protobuf:"bytes,3,opt,name=text,proto3" json:"text,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *EmailPreview) Reset() {
+	*x = EmailPreview{}
+	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *EmailPreview) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*EmailPreview) ProtoMessage() {}
+
+func (x *EmailPreview) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use EmailPreview.ProtoReflect.Descriptor instead.
+func (*EmailPreview) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_storefront_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *EmailPreview) GetLanguage() string {
+	if x != nil {
+		return x.Language
+	}
+	return ""
+}
+
+func (x *EmailPreview) GetSubject() string {
+	if x != nil {
+		return x.Subject
+	}
+	return ""
+}
+
+func (x *EmailPreview) GetText() string {
+	if x != nil {
+		return x.Text
+	}
+	return ""
+}
+
 // What can change about the brand. Null or an empty text removes a field.
 type SiteChanges struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -205,13 +284,16 @@ type SiteChanges struct {
 	TermsText       *string `protobuf:"bytes,9,opt,name=terms_text,json=termsText,proto3,oneof" json:"terms_text,omitempty"`
 	PrivacyText     *string `protobuf:"bytes,10,opt,name=privacy_text,json=privacyText,proto3,oneof" json:"privacy_text,omitempty"`
 	LegalNoticeText *string `protobuf:"bytes,11,opt,name=legal_notice_text,json=legalNoticeText,proto3,oneof" json:"legal_notice_text,omitempty"`
-	unknownFields   protoimpl.UnknownFields
-	sizeCache       protoimpl.SizeCache
+	// Plain text of up to 1,000 characters, like the next.
+	PurchaseEmailText *string `protobuf:"bytes,12,opt,name=purchase_email_text,json=purchaseEmailText,proto3,oneof" json:"purchase_email_text,omitempty"`
+	LinkEmailText     *string `protobuf:"bytes,13,opt,name=link_email_text,json=linkEmailText,proto3,oneof" json:"link_email_text,omitempty"`
+	unknownFields     protoimpl.UnknownFields
+	sizeCache         protoimpl.SizeCache
 }
 
 func (x *SiteChanges) Reset() {
 	*x = SiteChanges{}
-	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[1]
+	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[2]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -223,7 +305,7 @@ func (x *SiteChanges) String() string {
 func (*SiteChanges) ProtoMessage() {}
 
 func (x *SiteChanges) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[1]
+	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[2]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -236,7 +318,7 @@ func (x *SiteChanges) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SiteChanges.ProtoReflect.Descriptor instead.
 func (*SiteChanges) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_storefront_proto_rawDescGZIP(), []int{1}
+	return file_streamgate_api_v1_storefront_proto_rawDescGZIP(), []int{2}
 }
 
 func (x *SiteChanges) GetName() string {
@@ -316,6 +398,20 @@ func (x *SiteChanges) GetLegalNoticeText() string {
 	return ""
 }
 
+func (x *SiteChanges) GetPurchaseEmailText() string {
+	if x != nil && x.PurchaseEmailText != nil {
+		return *x.PurchaseEmailText
+	}
+	return ""
+}
+
+func (x *SiteChanges) GetLinkEmailText() string {
+	if x != nil && x.LinkEmailText != nil {
+		return *x.LinkEmailText
+	}
+	return ""
+}
+
 // What can change about an offer.
 type OfferChanges struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -331,7 +427,7 @@ type OfferChanges struct {
 
 func (x *OfferChanges) Reset() {
 	*x = OfferChanges{}
-	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[2]
+	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -343,7 +439,7 @@ func (x *OfferChanges) String() string {
 func (*OfferChanges) ProtoMessage() {}
 
 func (x *OfferChanges) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[2]
+	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -356,7 +452,7 @@ func (x *OfferChanges) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferChanges.ProtoReflect.Descriptor instead.
 func (*OfferChanges) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_storefront_proto_rawDescGZIP(), []int{2}
+	return file_streamgate_api_v1_storefront_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *OfferChanges) GetUrl() string {
@@ -389,7 +485,7 @@ type GetSiteRequest struct {
 
 func (x *GetSiteRequest) Reset() {
 	*x = GetSiteRequest{}
-	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[3]
+	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -401,7 +497,7 @@ func (x *GetSiteRequest) String() string {
 func (*GetSiteRequest) ProtoMessage() {}
 
 func (x *GetSiteRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[3]
+	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -414,7 +510,7 @@ func (x *GetSiteRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetSiteRequest.ProtoReflect.Descriptor instead.
 func (*GetSiteRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_storefront_proto_rawDescGZIP(), []int{3}
+	return file_streamgate_api_v1_storefront_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *GetSiteRequest) GetFields() *fieldmaskpb.FieldMask {
@@ -434,7 +530,7 @@ type UpdateSiteRequest struct {
 
 func (x *UpdateSiteRequest) Reset() {
 	*x = UpdateSiteRequest{}
-	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[4]
+	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -446,7 +542,7 @@ func (x *UpdateSiteRequest) String() string {
 func (*UpdateSiteRequest) ProtoMessage() {}
 
 func (x *UpdateSiteRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[4]
+	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -459,7 +555,7 @@ func (x *UpdateSiteRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UpdateSiteRequest.ProtoReflect.Descriptor instead.
 func (*UpdateSiteRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_storefront_proto_rawDescGZIP(), []int{4}
+	return file_streamgate_api_v1_storefront_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *UpdateSiteRequest) GetChanges() *SiteChanges {
@@ -476,6 +572,68 @@ func (x *UpdateSiteRequest) GetUpdateMask() *fieldmaskpb.FieldMask {
 	return nil
 }
 
+type PreviewEmailRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// One of purchase, membership and link.
+	Email string `protobuf:"bytes,1,opt,name=email,proto3" json:"email,omitempty"`
+	// The default is origin.mail_language.
+	Language      string                 `protobuf:"bytes,2,opt,name=language,proto3" json:"language,omitempty"`
+	Fields        *fieldmaskpb.FieldMask `protobuf:"bytes,3,opt,name=fields,proto3" json:"fields,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PreviewEmailRequest) Reset() {
+	*x = PreviewEmailRequest{}
+	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[6]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PreviewEmailRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PreviewEmailRequest) ProtoMessage() {}
+
+func (x *PreviewEmailRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[6]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PreviewEmailRequest.ProtoReflect.Descriptor instead.
+func (*PreviewEmailRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_storefront_proto_rawDescGZIP(), []int{6}
+}
+
+func (x *PreviewEmailRequest) GetEmail() string {
+	if x != nil {
+		return x.Email
+	}
+	return ""
+}
+
+func (x *PreviewEmailRequest) GetLanguage() string {
+	if x != nil {
+		return x.Language
+	}
+	return ""
+}
+
+func (x *PreviewEmailRequest) GetFields() *fieldmaskpb.FieldMask {
+	if x != nil {
+		return x.Fields
+	}
+	return nil
+}
+
 type SetLogoRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// In PNG, JPEG, WebP or SVG, of up to 256 KiB.
@@ -486,7 +644,7 @@ type SetLogoRequest struct {
 
 func (x *SetLogoRequest) Reset() {
 	*x = SetLogoRequest{}
-	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -498,7 +656,7 @@ func (x *SetLogoRequest) String() string {
 func (*SetLogoRequest) ProtoMessage() {}
 
 func (x *SetLogoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -511,7 +669,7 @@ func (x *SetLogoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetLogoRequest.ProtoReflect.Descriptor instead.
 func (*SetLogoRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_storefront_proto_rawDescGZIP(), []int{5}
+	return file_streamgate_api_v1_storefront_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *SetLogoRequest) GetPicture() *httpbody.HttpBody {
@@ -529,7 +687,7 @@ type RemoveLogoRequest struct {
 
 func (x *RemoveLogoRequest) Reset() {
 	*x = RemoveLogoRequest{}
-	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[6]
+	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -541,7 +699,7 @@ func (x *RemoveLogoRequest) String() string {
 func (*RemoveLogoRequest) ProtoMessage() {}
 
 func (x *RemoveLogoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[6]
+	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -554,7 +712,7 @@ func (x *RemoveLogoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveLogoRequest.ProtoReflect.Descriptor instead.
 func (*RemoveLogoRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_storefront_proto_rawDescGZIP(), []int{6}
+	return file_streamgate_api_v1_storefront_proto_rawDescGZIP(), []int{8}
 }
 
 type GetSeriesOfferRequest struct {
@@ -567,7 +725,7 @@ type GetSeriesOfferRequest struct {
 
 func (x *GetSeriesOfferRequest) Reset() {
 	*x = GetSeriesOfferRequest{}
-	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -579,7 +737,7 @@ func (x *GetSeriesOfferRequest) String() string {
 func (*GetSeriesOfferRequest) ProtoMessage() {}
 
 func (x *GetSeriesOfferRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -592,7 +750,7 @@ func (x *GetSeriesOfferRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetSeriesOfferRequest.ProtoReflect.Descriptor instead.
 func (*GetSeriesOfferRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_storefront_proto_rawDescGZIP(), []int{7}
+	return file_streamgate_api_v1_storefront_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *GetSeriesOfferRequest) GetSeries() string {
@@ -620,7 +778,7 @@ type UpdateSeriesOfferRequest struct {
 
 func (x *UpdateSeriesOfferRequest) Reset() {
 	*x = UpdateSeriesOfferRequest{}
-	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -632,7 +790,7 @@ func (x *UpdateSeriesOfferRequest) String() string {
 func (*UpdateSeriesOfferRequest) ProtoMessage() {}
 
 func (x *UpdateSeriesOfferRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -645,7 +803,7 @@ func (x *UpdateSeriesOfferRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UpdateSeriesOfferRequest.ProtoReflect.Descriptor instead.
 func (*UpdateSeriesOfferRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_storefront_proto_rawDescGZIP(), []int{8}
+	return file_streamgate_api_v1_storefront_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *UpdateSeriesOfferRequest) GetSeries() string {
@@ -681,7 +839,7 @@ type GetPassOfferRequest struct {
 
 func (x *GetPassOfferRequest) Reset() {
 	*x = GetPassOfferRequest{}
-	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -693,7 +851,7 @@ func (x *GetPassOfferRequest) String() string {
 func (*GetPassOfferRequest) ProtoMessage() {}
 
 func (x *GetPassOfferRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -706,7 +864,7 @@ func (x *GetPassOfferRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetPassOfferRequest.ProtoReflect.Descriptor instead.
 func (*GetPassOfferRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_storefront_proto_rawDescGZIP(), []int{9}
+	return file_streamgate_api_v1_storefront_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *GetPassOfferRequest) GetContract() string {
@@ -743,7 +901,7 @@ type UpdatePassOfferRequest struct {
 
 func (x *UpdatePassOfferRequest) Reset() {
 	*x = UpdatePassOfferRequest{}
-	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[10]
+	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -755,7 +913,7 @@ func (x *UpdatePassOfferRequest) String() string {
 func (*UpdatePassOfferRequest) ProtoMessage() {}
 
 func (x *UpdatePassOfferRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[10]
+	mi := &file_streamgate_api_v1_storefront_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -768,7 +926,7 @@ func (x *UpdatePassOfferRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UpdatePassOfferRequest.ProtoReflect.Descriptor instead.
 func (*UpdatePassOfferRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_storefront_proto_rawDescGZIP(), []int{10}
+	return file_streamgate_api_v1_storefront_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *UpdatePassOfferRequest) GetContract() string {
@@ -803,7 +961,7 @@ var File_streamgate_api_v1_storefront_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_storefront_proto_rawDesc = "" +
 	"\n" +
-	"\"streamgate/api/v1/storefront.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x19google/api/httpbody.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\x1a\x1cstreamgate/api/v1/sale.proto\"\xeb\x05\n" +
+	"\"streamgate/api/v1/storefront.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x19google/api/httpbody.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\x1a\x1cstreamgate/api/v1/sale.proto\"\xf9\x06\n" +
 	"\x04Site\x12\x17\n" +
 	"\x04name\x18\x01 \x01(\tH\x00R\x04name\x88\x01\x01\x12\x1b\n" +
 	"\x06accent\x18\x02 \x01(\tH\x01R\x06accent\x88\x01\x01\x12\x19\n" +
@@ -823,7 +981,9 @@ const file_streamgate_api_v1_storefront_proto_rawDesc = "" +
 	"\n" +
 	"terms_text\x18\f \x01(\tH\vR\ttermsText\x88\x01\x01\x12&\n" +
 	"\fprivacy_text\x18\r \x01(\tH\fR\vprivacyText\x88\x01\x01\x12/\n" +
-	"\x11legal_notice_text\x18\x0e \x01(\tH\rR\x0flegalNoticeText\x88\x01\x01B\a\n" +
+	"\x11legal_notice_text\x18\x0e \x01(\tH\rR\x0flegalNoticeText\x88\x01\x01\x123\n" +
+	"\x13purchase_email_text\x18\x0f \x01(\tH\x0eR\x11purchaseEmailText\x88\x01\x01\x12+\n" +
+	"\x0flink_email_text\x18\x10 \x01(\tH\x0fR\rlinkEmailText\x88\x01\x01B\a\n" +
 	"\x05_nameB\t\n" +
 	"\a_accentB\b\n" +
 	"\x06_aboutB\n" +
@@ -839,7 +999,13 @@ const file_streamgate_api_v1_storefront_proto_rawDesc = "" +
 	"\x11_legal_notice_urlB\r\n" +
 	"\v_terms_textB\x0f\n" +
 	"\r_privacy_textB\x14\n" +
-	"\x12_legal_notice_text\"\xa1\x05\n" +
+	"\x12_legal_notice_textB\x16\n" +
+	"\x14_purchase_email_textB\x12\n" +
+	"\x10_link_email_text\"t\n" +
+	"\fEmailPreview\x126\n" +
+	"\blanguage\x18\x01 \x01(\tB\x1a\x8a\xe7\x18\x16\x12\x14en de es fr ja pt zhR\blanguage\x12\x18\n" +
+	"\asubject\x18\x02 \x01(\tR\asubject\x12\x12\n" +
+	"\x04text\x18\x03 \x01(\tR\x04text\"\xbf\x06\n" +
 	"\vSiteChanges\x12\x1f\n" +
 	"\x04name\x18\x01 \x01(\tB\x06\x8a\xe7\x18\x02p\x01H\x00R\x04name\x88\x01\x01\x12#\n" +
 	"\x06accent\x18\x02 \x01(\tB\x06\x8a\xe7\x18\x02p\x01H\x01R\x06accent\x88\x01\x01\x12!\n" +
@@ -855,7 +1021,9 @@ const file_streamgate_api_v1_storefront_proto_rawDesc = "" +
 	"\fprivacy_text\x18\n" +
 	" \x01(\tB\x06\x8a\xe7\x18\x02p\x01H\tR\vprivacyText\x88\x01\x01\x127\n" +
 	"\x11legal_notice_text\x18\v \x01(\tB\x06\x8a\xe7\x18\x02p\x01H\n" +
-	"R\x0flegalNoticeText\x88\x01\x01B\a\n" +
+	"R\x0flegalNoticeText\x88\x01\x01\x12;\n" +
+	"\x13purchase_email_text\x18\f \x01(\tB\x06\x8a\xe7\x18\x02p\x01H\vR\x11purchaseEmailText\x88\x01\x01\x123\n" +
+	"\x0flink_email_text\x18\r \x01(\tB\x06\x8a\xe7\x18\x02p\x01H\fR\rlinkEmailText\x88\x01\x01B\a\n" +
 	"\x05_nameB\t\n" +
 	"\a_accentB\b\n" +
 	"\x06_aboutB\n" +
@@ -868,7 +1036,9 @@ const file_streamgate_api_v1_storefront_proto_rawDesc = "" +
 	"\x11_legal_notice_urlB\r\n" +
 	"\v_terms_textB\x0f\n" +
 	"\r_privacy_textB\x14\n" +
-	"\x12_legal_notice_text\"\xa6\x01\n" +
+	"\x12_legal_notice_textB\x16\n" +
+	"\x14_purchase_email_textB\x12\n" +
+	"\x10_link_email_text\"\xa6\x01\n" +
 	"\fOfferChanges\x12 \n" +
 	"\x03url\x18\x01 \x01(\tB\t\x8a\xe7\x18\x05@\xd0\x0fp\x01H\x00R\x03url\x88\x01\x01\x12$\n" +
 	"\x05words\x18\x02 \x01(\tB\t\x8a\xe7\x18\x05@\xc8\x01p\x01H\x01R\x05words\x88\x01\x01\x12<\n" +
@@ -884,7 +1054,12 @@ const file_streamgate_api_v1_storefront_proto_rawDesc = "" +
 	"\vupdate_mask\x18\x02 \x01(\v2\x1a.google.protobuf.FieldMaskB\x10\x8a\xe7\x18\f\n" +
 	"\n" +
 	"UpdateMaskR\n" +
-	"updateMask\"F\n" +
+	"updateMask\"\xa5\x01\n" +
+	"\x13PreviewEmailRequest\x12\x14\n" +
+	"\x05email\x18\x01 \x01(\tR\x05email\x126\n" +
+	"\blanguage\x18\x02 \x01(\tB\x1a\x8a\xe7\x18\x16\x12\x14en de es fr ja pt zhR\blanguage\x12@\n" +
+	"\x06fields\x18\x03 \x01(\v2\x1a.google.protobuf.FieldMaskB\f\x8a\xe7\x18\b\n" +
+	"\x06FieldsR\x06fields\"F\n" +
 	"\x0eSetLogoRequest\x124\n" +
 	"\apicture\x18\x01 \x01(\v2\x14.google.api.HttpBodyB\x04\xe2A\x01\x02R\apicture\"\x13\n" +
 	"\x11RemoveLogoRequest\"q\n" +
@@ -913,12 +1088,13 @@ const file_streamgate_api_v1_storefront_proto_rawDesc = "" +
 	"\n" +
 	"UpdateMaskR\n" +
 	"updateMask\x12\x14\n" +
-	"\x05chain\x18\x04 \x01(\x04R\x05chain2\xb4\a\n" +
+	"\x05chain\x18\x04 \x01(\x04R\x05chain2\xae\b\n" +
 	"\x11StorefrontService\x12W\n" +
 	"\aGetSite\x12!.streamgate.api.v1.GetSiteRequest\x1a\x17.streamgate.api.v1.Site\"\x10\x82\xd3\xe4\x93\x02\n" +
 	"\x12\b/v1/site\x12f\n" +
 	"\n" +
-	"UpdateSite\x12$.streamgate.api.v1.UpdateSiteRequest\x1a\x17.streamgate.api.v1.Site\"\x19\x82\xd3\xe4\x93\x02\x13:\achanges2\b/v1/site\x12k\n" +
+	"UpdateSite\x12$.streamgate.api.v1.UpdateSiteRequest\x1a\x17.streamgate.api.v1.Site\"\x19\x82\xd3\xe4\x93\x02\x13:\achanges2\b/v1/site\x12x\n" +
+	"\fPreviewEmail\x12&.streamgate.api.v1.PreviewEmailRequest\x1a\x1f.streamgate.api.v1.EmailPreview\"\x1f\x82\xd3\xe4\x93\x02\x19\x12\x17/v1/site/emails/{email}\x12k\n" +
 	"\aSetLogo\x12!.streamgate.api.v1.SetLogoRequest\x1a\x17.streamgate.api.v1.Site\"$\x8a\xe7\x18\x02 \x01\x82\xd3\xe4\x93\x02\x18:\apicture\x1a\r/v1/site/logo\x12a\n" +
 	"\n" +
 	"RemoveLogo\x12$.streamgate.api.v1.RemoveLogoRequest\x1a\x16.google.protobuf.Empty\"\x15\x82\xd3\xe4\x93\x02\x0f*\r/v1/site/logo\x12w\n" +
@@ -940,60 +1116,65 @@ func file_streamgate_api_v1_storefront_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_storefront_proto_rawDescData
 }
 
-var file_streamgate_api_v1_storefront_proto_msgTypes = make([]protoimpl.MessageInfo, 11)
+var file_streamgate_api_v1_storefront_proto_msgTypes = make([]protoimpl.MessageInfo, 13)
 var file_streamgate_api_v1_storefront_proto_goTypes = []any{
 	(*Site)(nil),                     // 0: streamgate.api.v1.Site
-	(*SiteChanges)(nil),              // 1: streamgate.api.v1.SiteChanges
-	(*OfferChanges)(nil),             // 2: streamgate.api.v1.OfferChanges
-	(*GetSiteRequest)(nil),           // 3: streamgate.api.v1.GetSiteRequest
-	(*UpdateSiteRequest)(nil),        // 4: streamgate.api.v1.UpdateSiteRequest
-	(*SetLogoRequest)(nil),           // 5: streamgate.api.v1.SetLogoRequest
-	(*RemoveLogoRequest)(nil),        // 6: streamgate.api.v1.RemoveLogoRequest
-	(*GetSeriesOfferRequest)(nil),    // 7: streamgate.api.v1.GetSeriesOfferRequest
-	(*UpdateSeriesOfferRequest)(nil), // 8: streamgate.api.v1.UpdateSeriesOfferRequest
-	(*GetPassOfferRequest)(nil),      // 9: streamgate.api.v1.GetPassOfferRequest
-	(*UpdatePassOfferRequest)(nil),   // 10: streamgate.api.v1.UpdatePassOfferRequest
-	(*timestamppb.Timestamp)(nil),    // 11: google.protobuf.Timestamp
-	(*SaleRef)(nil),                  // 12: streamgate.api.v1.SaleRef
-	(*fieldmaskpb.FieldMask)(nil),    // 13: google.protobuf.FieldMask
-	(*httpbody.HttpBody)(nil),        // 14: google.api.HttpBody
-	(*emptypb.Empty)(nil),            // 15: google.protobuf.Empty
-	(*Offer)(nil),                    // 16: streamgate.api.v1.Offer
+	(*EmailPreview)(nil),             // 1: streamgate.api.v1.EmailPreview
+	(*SiteChanges)(nil),              // 2: streamgate.api.v1.SiteChanges
+	(*OfferChanges)(nil),             // 3: streamgate.api.v1.OfferChanges
+	(*GetSiteRequest)(nil),           // 4: streamgate.api.v1.GetSiteRequest
+	(*UpdateSiteRequest)(nil),        // 5: streamgate.api.v1.UpdateSiteRequest
+	(*PreviewEmailRequest)(nil),      // 6: streamgate.api.v1.PreviewEmailRequest
+	(*SetLogoRequest)(nil),           // 7: streamgate.api.v1.SetLogoRequest
+	(*RemoveLogoRequest)(nil),        // 8: streamgate.api.v1.RemoveLogoRequest
+	(*GetSeriesOfferRequest)(nil),    // 9: streamgate.api.v1.GetSeriesOfferRequest
+	(*UpdateSeriesOfferRequest)(nil), // 10: streamgate.api.v1.UpdateSeriesOfferRequest
+	(*GetPassOfferRequest)(nil),      // 11: streamgate.api.v1.GetPassOfferRequest
+	(*UpdatePassOfferRequest)(nil),   // 12: streamgate.api.v1.UpdatePassOfferRequest
+	(*timestamppb.Timestamp)(nil),    // 13: google.protobuf.Timestamp
+	(*SaleRef)(nil),                  // 14: streamgate.api.v1.SaleRef
+	(*fieldmaskpb.FieldMask)(nil),    // 15: google.protobuf.FieldMask
+	(*httpbody.HttpBody)(nil),        // 16: google.api.HttpBody
+	(*emptypb.Empty)(nil),            // 17: google.protobuf.Empty
+	(*Offer)(nil),                    // 18: streamgate.api.v1.Offer
 }
 var file_streamgate_api_v1_storefront_proto_depIdxs = []int32{
-	11, // 0: streamgate.api.v1.Site.updated_at:type_name -> google.protobuf.Timestamp
-	12, // 1: streamgate.api.v1.OfferChanges.sales:type_name -> streamgate.api.v1.SaleRef
-	13, // 2: streamgate.api.v1.GetSiteRequest.fields:type_name -> google.protobuf.FieldMask
-	1,  // 3: streamgate.api.v1.UpdateSiteRequest.changes:type_name -> streamgate.api.v1.SiteChanges
-	13, // 4: streamgate.api.v1.UpdateSiteRequest.update_mask:type_name -> google.protobuf.FieldMask
-	14, // 5: streamgate.api.v1.SetLogoRequest.picture:type_name -> google.api.HttpBody
-	13, // 6: streamgate.api.v1.GetSeriesOfferRequest.fields:type_name -> google.protobuf.FieldMask
-	2,  // 7: streamgate.api.v1.UpdateSeriesOfferRequest.changes:type_name -> streamgate.api.v1.OfferChanges
-	13, // 8: streamgate.api.v1.UpdateSeriesOfferRequest.update_mask:type_name -> google.protobuf.FieldMask
-	13, // 9: streamgate.api.v1.GetPassOfferRequest.fields:type_name -> google.protobuf.FieldMask
-	2,  // 10: streamgate.api.v1.UpdatePassOfferRequest.changes:type_name -> streamgate.api.v1.OfferChanges
-	13, // 11: streamgate.api.v1.UpdatePassOfferRequest.update_mask:type_name -> google.protobuf.FieldMask
-	3,  // 12: streamgate.api.v1.StorefrontService.GetSite:input_type -> streamgate.api.v1.GetSiteRequest
-	4,  // 13: streamgate.api.v1.StorefrontService.UpdateSite:input_type -> streamgate.api.v1.UpdateSiteRequest
-	5,  // 14: streamgate.api.v1.StorefrontService.SetLogo:input_type -> streamgate.api.v1.SetLogoRequest
-	6,  // 15: streamgate.api.v1.StorefrontService.RemoveLogo:input_type -> streamgate.api.v1.RemoveLogoRequest
-	7,  // 16: streamgate.api.v1.StorefrontService.GetSeriesOffer:input_type -> streamgate.api.v1.GetSeriesOfferRequest
-	8,  // 17: streamgate.api.v1.StorefrontService.UpdateSeriesOffer:input_type -> streamgate.api.v1.UpdateSeriesOfferRequest
-	9,  // 18: streamgate.api.v1.StorefrontService.GetPassOffer:input_type -> streamgate.api.v1.GetPassOfferRequest
-	10, // 19: streamgate.api.v1.StorefrontService.UpdatePassOffer:input_type -> streamgate.api.v1.UpdatePassOfferRequest
-	0,  // 20: streamgate.api.v1.StorefrontService.GetSite:output_type -> streamgate.api.v1.Site
-	0,  // 21: streamgate.api.v1.StorefrontService.UpdateSite:output_type -> streamgate.api.v1.Site
-	0,  // 22: streamgate.api.v1.StorefrontService.SetLogo:output_type -> streamgate.api.v1.Site
-	15, // 23: streamgate.api.v1.StorefrontService.RemoveLogo:output_type -> google.protobuf.Empty
-	16, // 24: streamgate.api.v1.StorefrontService.GetSeriesOffer:output_type -> streamgate.api.v1.Offer
-	16, // 25: streamgate.api.v1.StorefrontService.UpdateSeriesOffer:output_type -> streamgate.api.v1.Offer
-	16, // 26: streamgate.api.v1.StorefrontService.GetPassOffer:output_type -> streamgate.api.v1.Offer
-	16, // 27: streamgate.api.v1.StorefrontService.UpdatePassOffer:output_type -> streamgate.api.v1.Offer
-	20, // [20:28] is the sub-list for method output_type
-	12, // [12:20] is the sub-list for method input_type
-	12, // [12:12] is the sub-list for extension type_name
-	12, // [12:12] is the sub-list for extension extendee
-	0,  // [0:12] is the sub-list for field type_name
+	13, // 0: streamgate.api.v1.Site.updated_at:type_name -> google.protobuf.Timestamp
+	14, // 1: streamgate.api.v1.OfferChanges.sales:type_name -> streamgate.api.v1.SaleRef
+	15, // 2: streamgate.api.v1.GetSiteRequest.fields:type_name -> google.protobuf.FieldMask
+	2,  // 3: streamgate.api.v1.UpdateSiteRequest.changes:type_name -> streamgate.api.v1.SiteChanges
+	15, // 4: streamgate.api.v1.UpdateSiteRequest.update_mask:type_name -> google.protobuf.FieldMask
+	15, // 5: streamgate.api.v1.PreviewEmailRequest.fields:type_name -> google.protobuf.FieldMask
+	16, // 6: streamgate.api.v1.SetLogoRequest.picture:type_name -> google.api.HttpBody
+	15, // 7: streamgate.api.v1.GetSeriesOfferRequest.fields:type_name -> google.protobuf.FieldMask
+	3,  // 8: streamgate.api.v1.UpdateSeriesOfferRequest.changes:type_name -> streamgate.api.v1.OfferChanges
+	15, // 9: streamgate.api.v1.UpdateSeriesOfferRequest.update_mask:type_name -> google.protobuf.FieldMask
+	15, // 10: streamgate.api.v1.GetPassOfferRequest.fields:type_name -> google.protobuf.FieldMask
+	3,  // 11: streamgate.api.v1.UpdatePassOfferRequest.changes:type_name -> streamgate.api.v1.OfferChanges
+	15, // 12: streamgate.api.v1.UpdatePassOfferRequest.update_mask:type_name -> google.protobuf.FieldMask
+	4,  // 13: streamgate.api.v1.StorefrontService.GetSite:input_type -> streamgate.api.v1.GetSiteRequest
+	5,  // 14: streamgate.api.v1.StorefrontService.UpdateSite:input_type -> streamgate.api.v1.UpdateSiteRequest
+	6,  // 15: streamgate.api.v1.StorefrontService.PreviewEmail:input_type -> streamgate.api.v1.PreviewEmailRequest
+	7,  // 16: streamgate.api.v1.StorefrontService.SetLogo:input_type -> streamgate.api.v1.SetLogoRequest
+	8,  // 17: streamgate.api.v1.StorefrontService.RemoveLogo:input_type -> streamgate.api.v1.RemoveLogoRequest
+	9,  // 18: streamgate.api.v1.StorefrontService.GetSeriesOffer:input_type -> streamgate.api.v1.GetSeriesOfferRequest
+	10, // 19: streamgate.api.v1.StorefrontService.UpdateSeriesOffer:input_type -> streamgate.api.v1.UpdateSeriesOfferRequest
+	11, // 20: streamgate.api.v1.StorefrontService.GetPassOffer:input_type -> streamgate.api.v1.GetPassOfferRequest
+	12, // 21: streamgate.api.v1.StorefrontService.UpdatePassOffer:input_type -> streamgate.api.v1.UpdatePassOfferRequest
+	0,  // 22: streamgate.api.v1.StorefrontService.GetSite:output_type -> streamgate.api.v1.Site
+	0,  // 23: streamgate.api.v1.StorefrontService.UpdateSite:output_type -> streamgate.api.v1.Site
+	1,  // 24: streamgate.api.v1.StorefrontService.PreviewEmail:output_type -> streamgate.api.v1.EmailPreview
+	0,  // 25: streamgate.api.v1.StorefrontService.SetLogo:output_type -> streamgate.api.v1.Site
+	17, // 26: streamgate.api.v1.StorefrontService.RemoveLogo:output_type -> google.protobuf.Empty
+	18, // 27: streamgate.api.v1.StorefrontService.GetSeriesOffer:output_type -> streamgate.api.v1.Offer
+	18, // 28: streamgate.api.v1.StorefrontService.UpdateSeriesOffer:output_type -> streamgate.api.v1.Offer
+	18, // 29: streamgate.api.v1.StorefrontService.GetPassOffer:output_type -> streamgate.api.v1.Offer
+	18, // 30: streamgate.api.v1.StorefrontService.UpdatePassOffer:output_type -> streamgate.api.v1.Offer
+	22, // [22:31] is the sub-list for method output_type
+	13, // [13:22] is the sub-list for method input_type
+	13, // [13:13] is the sub-list for extension type_name
+	13, // [13:13] is the sub-list for extension extendee
+	0,  // [0:13] is the sub-list for field type_name
 }
 
 func init() { file_streamgate_api_v1_storefront_proto_init() }
@@ -1004,15 +1185,15 @@ func file_streamgate_api_v1_storefront_proto_init() {
 	file_streamgate_api_v1_options_proto_init()
 	file_streamgate_api_v1_sale_proto_init()
 	file_streamgate_api_v1_storefront_proto_msgTypes[0].OneofWrappers = []any{}
-	file_streamgate_api_v1_storefront_proto_msgTypes[1].OneofWrappers = []any{}
 	file_streamgate_api_v1_storefront_proto_msgTypes[2].OneofWrappers = []any{}
+	file_streamgate_api_v1_storefront_proto_msgTypes[3].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_storefront_proto_rawDesc), len(file_streamgate_api_v1_storefront_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   11,
+			NumMessages:   13,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

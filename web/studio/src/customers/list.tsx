@@ -9,7 +9,7 @@ import { type Schemas, same } from '../passes/pass';
 import { to } from '../route';
 import { EmptyState, Failed, Fault, Ring, Skeleton } from '../ui/bits';
 import { usePassNames } from './passnames';
-import { type Customer, filters, type Holding, nameOf, stateOf } from './words';
+import { type Customer, filters, type Holding, marks, nameOf, stateOf } from './words';
 
 type Page = Schemas['ListCustomersResponse'];
 
@@ -17,10 +17,11 @@ interface Choice {
   pass: string;
   state: string;
   watched: string;
+  payment: string;
   order: string;
 }
 
-const everybody: Choice = { pass: '', state: '', watched: '', order: 'recent' };
+const everybody: Choice = { pass: '', state: '', watched: '', payment: '', order: 'recent' };
 const mostPasses = 3; // that a row names
 
 /** The last choice, for whoever comes back from a customer's page. */
@@ -28,9 +29,15 @@ let remembered = everybody;
 
 const queryOf = (choice: Choice): string => new URLSearchParams({ ...choice }).toString();
 
-/** `pass` and `state` come from a link, and replace the last choice. */
+/** `pass`, `state` and the address's `?payment=` come from a link, and replace the last choice. */
 export function Customers({ pass, state }: { pass: string; state: string }): JSX.Element {
-  const [choice, setChoice] = useState(pass ? { ...everybody, pass, state } : remembered);
+  const payment = new URLSearchParams(location.hash.split('?')[1]).get('payment');
+  const mark = marks().find(([one]) => one === payment)?.[0] ?? '';
+  return <List key={mark} first={pass || mark ? { ...everybody, pass, state, payment: mark } : remembered} />;
+}
+
+function List({ first }: { first: Choice }): JSX.Element {
+  const [choice, setChoice] = useState(first);
   useEffect(() => {
     remembered = choice;
   }, [choice]);
@@ -51,6 +58,10 @@ export function Customers({ pass, state }: { pass: string; state: string }): JSX
   const chosenPass = passes.find(([contract]) => same(contract, choice.pass))?.[0] ?? choice.pass;
   if (chosenPass && !passes.some(([contract]) => contract === chosenPass))
     passes.push([chosenPass, t('A pass without customers')]);
+  const payments = marks().map(([mark, name]): [string, string] => [
+    mark,
+    `${name} (${number(page.payments[mark] ?? 0)})`,
+  ]);
   return (
     <>
       <div class="head">
@@ -103,6 +114,14 @@ export function Customers({ pass, state }: { pass: string; state: string }): JSX
                 ['no', t('Have not watched')],
               ]}
             />
+            {(Object.keys(page.payments).length > 0 || choice.payment) && (
+              <Select
+                label={t('Payment')}
+                value={choice.payment}
+                set={(payment) => choose({ payment })}
+                options={[['', t('Any payment')], ...payments]}
+              />
+            )}
             <Select
               label={t('Order')}
               value={choice.order}
@@ -177,6 +196,19 @@ interface RowProps {
   passName: (pass: Holding) => string;
 }
 
+function Marks({ customer: c }: { customer: Customer }): JSX.Element {
+  const own = marks().filter(([mark]) => c.payment?.includes(mark));
+  return (
+    <>
+      {own.map(([mark, name]) => (
+        <p key={mark} class={mark === 'cancelled' ? 'note' : 'note stop'}>
+          {name}
+        </p>
+      ))}
+    </>
+  );
+}
+
 function Row({ customer: c, chosen, passName }: RowProps): JSX.Element {
   const name = nameOf(c);
   // The passes that the filters ask for come first.
@@ -189,6 +221,7 @@ function Row({ customer: c, chosen, passName }: RowProps): JSX.Element {
           {name}
         </a>
         {c.email && c.email !== name && <p class="note">{c.email}</p>}
+        <Marks customer={c} />
       </div>
       <div>
         {shown.map((h) => {

@@ -1,4 +1,4 @@
-// The page of one customer: their passes, and what they have watched.
+// The page of one customer: whether they can watch, their passes, their history, and what they have watched.
 import '../css/customers.css';
 import { Fragment, type JSX } from 'preact';
 import { useState } from 'preact/hooks';
@@ -15,6 +15,8 @@ import { to } from '../route';
 import { useMay } from '../signin/who';
 import { ConfirmButton, Copy, EmptyState, Failed, Fault, Ring, Skeleton } from '../ui/bits';
 import { useAct, useLoad } from '../use';
+import { Answer } from './answer';
+import { History } from './history';
 import { usePassNames } from './passnames';
 import { type Customer, type Holding, keptIn, nameOf, stateOf } from './words';
 
@@ -37,6 +39,7 @@ export function CustomerPage({ id }: { id: string }): JSX.Element {
           <p>{about.filter(Boolean).join(' · ')}</p>
         </div>
       </div>
+      <Answer customer={c} />
       <div class="two">
         <div>
           <h2 class="customer-total">{t('Passes')}</h2>
@@ -51,6 +54,7 @@ export function CustomerPage({ id }: { id: string }): JSX.Element {
           {c.pass_count > c.passes.length && (
             <p class="note up1">{t('and {n} more', { n: c.pass_count - c.passes.length })}</p>
           )}
+          <History entries={c.history ?? []} />
           <Viewings customer={c} />
         </div>
         <div class="stack">

@@ -57,3 +57,10 @@ export const filters = (): [State, string][] => [
   ['failed', t('Did not arrive')],
   ['taking_back', t('Being taken back')],
 ];
+
+/** What the list says about payments by card, the most urgent first. */
+export const marks = (): [Schemas['CustomerPayment'], string][] => [
+  ['failed', t('Payment failed')],
+  ['duplicate', t('Paid twice')],
+  ['cancelled', t('Has cancelled')],
+];

@@ -89,8 +89,10 @@ function Line({ order: o, changed, namesBuyer }: LineProps): JSX.Element {
     void act.run(() => call('POST', `/v1/card_orders/${o.id}:${verb}`)).then(changed);
   const [ring, state] = stateOf(o);
   const amount = amountText(o.amount);
+  const lastPayment = o.entries?.findLast((e) => e.kind === 'membership');
   const notes = [
-    day(o.created_at),
+    o.membership ? t('Member since {day}', { day: day(o.created_at) }) : day(o.created_at),
+    o.membership && lastPayment && t('Last paid on {day}', { day: day(lastPayment.time) }),
     o.refunded && o.state !== 'refunded' && t('{amount} refunded', { amount: amountText(o.refunded) }),
     o.had_trial && t('Began with a trial'),
     o.cancelled_at && t('Cancelled on {day}', { day: day(o.cancelled_at) }),

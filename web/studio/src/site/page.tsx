@@ -13,11 +13,13 @@ import { useMay } from '../signin/who';
 import { Copy, Failed, Skeleton } from '../ui/bits';
 import { Choose } from '../ui/files';
 import { useLoad } from '../use';
+import { EmailPreview, type Sample } from './emails';
 import { fitLogo } from './logo';
 
 type Site = Schemas['Site'];
 type LegalPage = 'terms' | 'privacy' | 'legal_notice';
-type Text = 'name' | 'about' | 'accent' | 'contact' | `${LegalPage}_url` | `${LegalPage}_text`;
+type EmailText = 'purchase_email_text' | 'link_email_text';
+type Text = 'name' | 'about' | 'accent' | 'contact' | EmailText | `${LegalPage}_url` | `${LegalPage}_text`;
 
 const usualAccent = '#f2b84b';
 
@@ -42,6 +44,8 @@ function Brand({ site, changed }: { site: Site; changed: (site: Site) => void })
   const terms = useLegal('terms');
   const privacy = useLegal('privacy');
   const legalNotice = useLegal('legal_notice');
+  const purchaseText = useText('purchase_email_text');
+  const linkText = useText('link_email_text');
   const sharp = useAutosave(site.sharp_thumbnails ?? false, (sharp_thumbnails) =>
     changes.store(() => call<Site>('PATCH', '/v1/site', { sharp_thumbnails }).then(changed)),
   );
@@ -123,7 +127,52 @@ function Brand({ site, changed }: { site: Site; changed: (site: Site) => void })
           )}
         </aside>
       </fieldset>
+      <Emails purchase={purchaseText} link={linkText} updatedAt={site.updated_at} />
     </>
+  );
+}
+
+interface EmailsProps {
+  purchase: Draft<string>;
+  link: Draft<string>;
+  updatedAt: string | undefined;
+}
+
+function Emails({ purchase, link, updatedAt }: EmailsProps): JSX.Element {
+  const may = useMay('videos:write');
+  const [sample, setSample] = useState<Sample>('purchase');
+  return (
+    <section class="emails" aria-labelledby="emails-title">
+      <div class="stack">
+        <div>
+          <h2 id="emails-title">{t('Your words in emails')}</h2>
+          <p class="note up1">
+            {t('Up to 1,000 characters of plain text follow the greeting. They are not translated.')}
+          </p>
+        </div>
+        <div onFocusIn={() => sample === 'link' && setSample('purchase')}>
+          <Field
+            id="purchase-text"
+            label={t('After a purchase')}
+            draft={purchase}
+            note={t('For the email that confirms a payment by card, or a new membership.')}
+          >
+            <textarea id="purchase-text" dir="auto" rows={5} disabled={!may} {...field(purchase)} />
+          </Field>
+        </div>
+        <div onFocusIn={() => setSample('link')}>
+          <Field
+            id="link-text"
+            label={t('With a link that you send')}
+            draft={link}
+            note={t('For one person or a list. If you bring earlier customers along, explain the move here.')}
+          >
+            <textarea id="link-text" dir="auto" rows={5} disabled={!may} {...field(link)} />
+          </Field>
+        </div>
+      </div>
+      <EmailPreview sample={sample} choose={setSample} updatedAt={updatedAt} />
+    </section>
   );
 }
 
