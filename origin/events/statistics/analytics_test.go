@@ -126,3 +126,22 @@ func TestExportKeepsTextAsText(t *testing.T) {
 		}
 	}
 }
+
+func TestTopVideosFollowLateReportsAndErasures(t *testing.T) {
+	l := newLibrary(t)
+	top := func() (all []string) {
+		for _, v := range l.analytics("", 90).TopVideos {
+			all = append(all, fmt.Sprint(v.Video, " ", v.WatchSeconds))
+		}
+		return all
+	}
+	l.equal("at first", top(), "[]")
+
+	l.must(l.Count(l.play(l.daysAgo(20), "oars", 1, "eu", model.DeviceClasses[0], 10))) // in a whole month
+	l.equal("after a report", top(), "[oars 10]")
+	l.must(l.Count(l.play(l.daysAgo(88), "sails", 1, "eu", model.DeviceClasses[0], 20))) // on a single day
+	l.equal("after another", top(), "[sails 20 oars 10]")
+
+	l.must(l.Erase("sails"))
+	l.equal("after an erasure", top(), "[oars 10]")
+}

@@ -147,6 +147,8 @@ func regionsIn(s sums) (n int) {
 // commit writes the changes. If there are several places, it may write nothing and return errTooLarge.
 func (b *batch) commit() error {
 	const op = "origin/events/statistics.commit"
+	defer b.forgetRankings()
+
 	values, size := make(map[string][]byte, len(b.changed)), 0
 	for key := range b.changed {
 		if d := b.dayRows[key]; d != nil {
@@ -193,6 +195,17 @@ func (b *batch) commit() error {
 		}
 		return nil
 	})
+}
+
+// forgetRankings also covers the rows that the batch has only read, because an earlier attempt may have changed them.
+func (b *batch) forgetRankings() {
+	var names []string
+	for key, row := range b.rows {
+		if strings.HasPrefix(key, rankingPrefix) {
+			names = append(names, row.of.name)
+		}
+	}
+	b.rankings.Forget(names...)
 }
 
 // inHalves calls write with all items, and with each half of them if they are too many for one transaction.

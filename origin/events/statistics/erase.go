@@ -79,6 +79,8 @@ func deleteRows(b *kv.Bucket, keys [][]byte) error {
 
 // eraseRollups deletes a video's rollups of some spans, and its places in their rankings. The caller holds s.mu.
 func (s *Store) eraseRollups(id model.VideoID, spans []span) error {
+	defer s.rankings.Forget(namesOf(spans)...)
+
 	keys, rankings := make([]string, len(spans)), make([]sums, len(spans))
 	for i, of := range spans {
 		keys[i], rankings[i] = rankingKey(of, shardOf(id)), sums{}

@@ -18,7 +18,7 @@ import (
 // library is an origin's videos and their statistics. Each video has 300 segments of two seconds.
 type library struct {
 	*statistics.Store
-	t        *testing.T
+	t        testing.TB
 	db       *kv.DB
 	now      time.Time
 	titles   map[model.VideoID]string

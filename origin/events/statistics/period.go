@@ -79,6 +79,14 @@ func spanNamed(name string) (span, error) {
 	return monthSpan(first), err
 }
 
+func namesOf(spans []span) []string {
+	names := make([]string, len(spans))
+	for i, of := range spans {
+		names[i] = of.name
+	}
+	return names
+}
+
 // days returns each day of the period.
 func (p Period) days() (out []span) {
 	for day := p.first; !day.After(p.last); day = day.Add(oneDay) {

@@ -1,7 +1,7 @@
 package statistics
 
 import (
-	"cmp"
+	"container/heap"
 	"context"
 	"slices"
 
@@ -19,19 +19,27 @@ func (s *Store) addTopVideos(ctx context.Context, q Query, out *model.Analytics)
 	if err != nil {
 		return err
 	}
+
 	var other, known model.Remainder
-	for _, v := range ranked {
-		if len(out.TopVideos) == q.Top {
-			other.Plays, other.WatchSeconds = other.Plays+v.Plays, other.WatchSeconds+v.WatchSeconds
-		} else if v.Title, err = s.videos.Title(v.Video); err == nil {
-			out.TopVideos = append(out.TopVideos, *v)
-		} else if fault.KindOf(err) == fault.NotFound {
+	for ranked.Len() > 0 && len(out.TopVideos) < q.Top {
+		v := heap.Pop(ranked).(rankedVideo)
+		title, err := s.videos.Title(v.id)
+		if fault.KindOf(err) == fault.NotFound {
 			continue // deleted, and not erased yet
-		} else {
+		}
+		if err != nil {
 			return err
 		}
-		known.Plays, known.WatchSeconds = known.Plays+v.Plays, known.WatchSeconds+v.WatchSeconds
+
+		figures := model.Figures{Plays: v.plays, WatchSeconds: v.seconds}
+		out.TopVideos = append(out.TopVideos, model.VideoFigures{Video: v.id, Title: title, Figures: figures})
+		known.Plays, known.WatchSeconds = known.Plays+v.plays, known.WatchSeconds+v.seconds
 	}
+	for _, v := range ranked.videos {
+		other.Plays, other.WatchSeconds = other.Plays+v.plays, other.WatchSeconds+v.seconds
+	}
+	known.Plays, known.WatchSeconds = known.Plays+other.Plays, known.WatchSeconds+other.WatchSeconds
+
 	if other != (model.Remainder{}) {
 		out.OtherVideos = &other
 	}
@@ -52,32 +60,95 @@ func (s *Store) addTopVideos(ctx context.Context, q Query, out *model.Analytics)
 	return nil
 }
 
-// rank returns the plays and watch time of all videos that were watched in some spans, most watched first.
-func (s *Store) rank(spans []span, byPlays bool) (ranked []*model.VideoFigures, err error) {
-	keys := make([]string, 0, len(spans)*rankingShards)
-	for _, of := range spans {
-		for shard := range rankingShards {
-			keys = append(keys, rankingKey(of, shard))
+type rankedVideo struct {
+	id             model.VideoID
+	plays, seconds uint64
+}
+
+// ranking is a heap with the most watched video on top. Most queries need ten of thousands, and sorting all would take
+// a fifth of their time.
+type ranking struct {
+	videos  []rankedVideo
+	byPlays bool
+}
+
+// Len implements heap.Interface.
+func (r *ranking) Len() int { return len(r.videos) }
+
+// Swap implements heap.Interface.
+func (r *ranking) Swap(i, j int) { r.videos[i], r.videos[j] = r.videos[j], r.videos[i] }
+
+// Push implements heap.Interface.
+func (r *ranking) Push(v any) { r.videos = append(r.videos, v.(rankedVideo)) }
+
+// Pop implements heap.Interface.
+func (r *ranking) Pop() any {
+	last := r.videos[len(r.videos)-1]
+	r.videos = r.videos[:len(r.videos)-1]
+	return last
+}
+
+// Less implements heap.Interface.
+func (r *ranking) Less(i, j int) bool {
+	a, b := &r.videos[i], &r.videos[j]
+	switch {
+	case a.plays != b.plays && (r.byPlays || a.seconds == b.seconds):
+		return a.plays > b.plays
+	case a.seconds != b.seconds:
+		return a.seconds > b.seconds
+	}
+	return a.id < b.id
+}
+
+// rank returns the plays and watch time of all videos that were watched in some spans.
+func (s *Store) rank(spans []span, byPlays bool) (*ranking, error) {
+	rows, err := s.rankings.Get(namesOf(spans))
+	if err != nil {
+		return nil, err
+	}
+
+	r := &ranking{byPlays: byPlays}
+	places := map[string]int{} // in r.videos
+	add := func(id []byte, t tally) {
+		at, isKnown := places[string(id)]
+		if !isKnown {
+			at = len(r.videos)
+			r.videos = append(r.videos, rankedVideo{id: model.VideoID(id)})
+			places[string(r.videos[at].id)] = at
+		}
+		r.videos[at].plays += t.plays
+		r.videos[at].seconds += t.seconds
+	}
+	for _, raw := range rows {
+		if err := eachTally(raw, add); err != nil {
+			return nil, err
 		}
 	}
-	videos := map[string]*model.VideoFigures{}
-	err = s.read(keys, func(_ int, raw []byte) error {
-		return eachTally(raw, func(id []byte, t tally) {
-			v := videos[string(id)]
-			if v == nil {
-				v = &model.VideoFigures{Video: model.VideoID(id)}
-				videos[string(v.Video)], ranked = v, append(ranked, v)
-			}
-			v.Plays, v.WatchSeconds = v.Plays+t.plays, v.WatchSeconds+t.seconds
-		})
-	})
-	slices.SortFunc(ranked, func(a, b *model.VideoFigures) int {
-		if byPlays && a.Plays != b.Plays {
-			return cmp.Compare(b.Plays, a.Plays)
+
+	heap.Init(r)
+	return r, nil
+}
+
+// readRankings returns the shards of each named span, one after the other. That is a valid row too.
+func (s *Store) readRankings(names []string) (map[string][]byte, error) {
+	keys := make([]string, 0, len(names)*rankingShards)
+	for _, name := range names {
+		for shard := range rankingShards {
+			keys = append(keys, rankingKey(span{name: name}, shard))
 		}
-		return cmp.Or(byWatchTime(a.Figures, b.Figures), cmp.Compare(a.Video, b.Video))
+	}
+
+	shards := make([][]byte, len(keys))
+	err := s.read(keys, func(i int, raw []byte) error {
+		shards[i] = slices.Clone(raw)
+		return nil
 	})
-	return ranked, err
+
+	rows := make(map[string][]byte, len(names))
+	for i, name := range names {
+		rows[name] = slices.Concat(shards[i*rankingShards : (i+1)*rankingShards]...)
+	}
+	return rows, err
 }
 
 // addViewers sets the viewers of videos, which rankings do not have.

@@ -4,7 +4,7 @@
 // cut off, it keeps the times of the latest decisions for 30 days, under a hash of the wallet.
 //
 // Every report is added to all rollups that it belongs to, in one transaction, so their totals agree. A query reads a
-// row for each day and, for the top videos, the rankings of a few dozen days and months.
+// row for each day and, for the top videos, the rankings of a few dozen days and months, which stay in memory.
 package statistics
 
 import (
@@ -17,6 +17,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/kv"
+	"github.com/streamgate/streamgate/internal/storage/memo"
 )
 
 const (
@@ -25,6 +26,9 @@ const (
 	// rankingShards is how many rows the ranking of a day or month has. With 10,000 videos, a report rewrites 2 KB of
 	// it, and the last year is at most 5,400 rows.
 	rankingShards = 128
+	// rankingsInMemory is for how many days and months the rankings are kept in memory. A query needs up to 73. With
+	// 10,000 videos, a month has about 250 KB.
+	rankingsInMemory = 128
 )
 
 // Videos are those of the origin; *catalog.Catalog implements it. Both methods fail with NotFound for other videos.
@@ -42,6 +46,9 @@ type Store struct {
 	keys    *kv.Bucket // key of a report, or hash of a session -> nothing; decisionsKey -> decisions
 	now     func() time.Time
 
+	// rankings has the shards of a span in one row, by its name. Reading them takes two thirds of a query.
+	rankings *memo.Mirror[string, []byte]
+
 	importing atomic.Bool
 	mu        sync.Mutex // held while rows are changed
 }
@@ -51,15 +58,21 @@ func New(db *kv.DB, videos Videos, now func() time.Time) *Store {
 	if now == nil {
 		now = time.Now
 	}
-	return &Store{db: db, videos: videos, now: now,
+	s := &Store{db: db, videos: videos, now: now,
 		days: db.Bucket("statistics"), rollups: db.Bucket("statistics_rollup"), keys: db.Bucket("statistics_key")}
+	s.rankings = memo.NewMirror(rankingsInMemory, s.readRankings)
+	return s
 }
+
+const rankingPrefix = "ranking/"
 
 func dayKey(id model.VideoID, day span) string  { return string(id) + "/" + day.name }
 func videoKey(id model.VideoID, of span) string { return "video/" + string(id) + "/" + of.name }
 func libraryKey(day span) string                { return "library/" + day.name }
-func rankingKey(of span, shard int) string      { return "ranking/" + of.name + "/" + strconv.Itoa(shard) }
-func shardOf(id model.VideoID) int              { return int(crc32.ChecksumIEEE([]byte(id)) % rankingShards) }
+func rankingKey(of span, shard int) string {
+	return rankingPrefix + of.name + "/" + strconv.Itoa(shard)
+}
+func shardOf(id model.VideoID) int { return int(crc32.ChecksumIEEE([]byte(id)) % rankingShards) }
 
 // ttl returns how much longer the row of a span is kept.
 func (s *Store) ttl(of span) time.Duration {
