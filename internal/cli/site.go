@@ -27,7 +27,7 @@ func siteCmd(d Deps, api *kit.API) *cobra.Command {
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			return api.With(func(c *client.Client) error { return showSite(cmd, d, api, c) })
 		}}
-	parent.AddCommand(siteSetCmd(d, api), show, sitePreviewCmd(api), ifBuilt(d.ChangeDomain != nil, siteDomainCmd(d, api)))
+	parent.AddCommand(siteSetCmd(d, api), show, sitePreviewCmd(d, api), ifBuilt(d.ChangeDomain != nil, siteDomainCmd(d, api)))
 	return parent
 }
 
@@ -97,7 +97,7 @@ operator's site.* setting applies again.`,
 	return cmd
 }
 
-func sitePreviewCmd(api *kit.API) *cobra.Command {
+func sitePreviewCmd(d Deps, api *kit.API) *cobra.Command {
 	params := url.Values{}
 	cmd := &cobra.Command{Use: "preview-email purchase|membership|link", Args: cobra.ExactArgs(1),
 		Short:   "Print an email with your own text, as a customer would get it",
@@ -109,11 +109,13 @@ func sitePreviewCmd(api *kit.API) *cobra.Command {
 				return err
 			}
 
-			lines := strings.Split(fmt.Sprintf("Subject: %v\n\n%v", email["subject"], email["text"]), "\n")
-			for i, line := range lines {
-				lines[i] = kit.Printable(line)
+			if api.JSON {
+				return api.Print(email, "")
 			}
-			return api.Print(email, strings.TrimSpace(strings.Join(lines, "\n")))
+			for line := range strings.Lines(fmt.Sprintf("Subject: %v\n\n%v", email["subject"], email["text"])) {
+				fmt.Fprintln(d.Out, kit.Printable(strings.TrimSuffix(line, "\n")))
+			}
+			return nil
 		}}
 	cmd.Flags().Var(kit.Param(params, "language"), "language", "`LANGUAGE`: en, de, es, fr, ja, pt or zh (default: the site's)")
 	return cmd

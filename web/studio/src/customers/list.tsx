@@ -58,10 +58,6 @@ function List({ first }: { first: Choice }): JSX.Element {
   const chosenPass = passes.find(([contract]) => same(contract, choice.pass))?.[0] ?? choice.pass;
   if (chosenPass && !passes.some(([contract]) => contract === chosenPass))
     passes.push([chosenPass, t('A pass without customers')]);
-  const payments = marks().map(([mark, name]): [string, string] => [
-    mark,
-    `${name} (${number(page.payments[mark] ?? 0)})`,
-  ]);
   return (
     <>
       <div class="head">
@@ -119,7 +115,7 @@ function List({ first }: { first: Choice }): JSX.Element {
                 label={t('Payment')}
                 value={choice.payment}
                 set={(payment) => choose({ payment })}
-                options={[['', t('Any payment')], ...payments]}
+                options={[['', t('Any payment')], ...marks()]}
               />
             )}
             <Select
