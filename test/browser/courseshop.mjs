@@ -22,7 +22,7 @@ function reportTexts() {
 }
 
 /** Notes every word about crypto that a page shows from now on. */
-async function watchWords(page) {
+export async function watchWords(page) {
   const seen = { pages: new Set(), words: new Set() };
   await page.exposeFunction('shown', (path, text) => {
     seen.pages.add(path.split('/')[1]);

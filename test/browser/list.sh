@@ -4,7 +4,7 @@
 set -euo pipefail
 cd "$(dirname "$0")"
 judges_times='\b(timed|assertSmooth)\b|^// Needs an idle machine'
-slow='accounts|buying|connection|course|customer|growing|guides|live|newcomer|newcreator|payonce|premiere|stablecoin|steering|ticketed|tracing|tracks|walletconnect'
+slow='accounts|buying|connection|course|customer|growing|guides|live|newcomer|newcreator|payonce|premiere|sellcourse|stablecoin|steering|ticketed|tracing|tracks|walletconnect'
 
 case $1 in
 timed) grep -lE "$judges_times" $(ls -S ./*.test.mjs) ;;

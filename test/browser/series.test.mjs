@@ -64,8 +64,8 @@ test('a creator renames a series and orders it with the keyboard', async () => {
   await page.getByText(`/series/${series}`).waitFor();
   await page.locator('.row', { hasText: titles[0] }).waitFor();
   await look(page, 'studio');
-  await page.getByRole('link', { name: 'Edit details and order' }).click();
-  await page.getByLabel('Title', { exact: true }).fill('Boat building');
+  await page.getByRole('link', { name: 'Edit details, order and prices' }).click();
+  await page.getByLabel('Course title').fill('Boat building');
   await page.getByLabel('Description').fill('From the first line on the floor to the launch.');
   await page.getByRole('button', { name: 'Move “Lofting” up' }).focus();
   await page.keyboard.press('Enter');
@@ -75,7 +75,7 @@ test('a creator renames a series and orders it with the keyboard', async () => {
   assert.deepEqual(order(), ids);
   await look(page, 'edit');
 
-  await page.locator('.episodes li').nth(2).dragTo(page.locator('.episodes li').first(), { sourcePosition: { x: 5, y: 5 } });
+  await page.locator('.lessons li').nth(2).dragTo(page.locator('.lessons li').first(), { sourcePosition: { x: 5, y: 5 } });
   await page.getByText('“The launch” is now number 1 of 3.').waitFor();
   await page.getByLabel('Position of “The launch”').fill('3');
   await page.keyboard.press('Enter');

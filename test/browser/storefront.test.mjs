@@ -156,8 +156,10 @@ step('a course gets a trailer, a shop and a sale', async () => {
   await enter('Link to your shop', 'shop.example/skiff');
   await enter('Words on the button', 'Pay by card');
   await studio.review('series-shop');
-  await guide.press(page, 'Edit details and order');
+  await guide.press(page, 'Edit details, order and prices');
+  await guide.press(page, 'How viewers find it');
   await guide.press(page, 'From its videos and the home page');
+  await page.getByText('Cover and trailer').click();
   await page.getByLabel('Or use a public video').selectOption({ label: '1 Welcome' });
   await studio.press('Use as the trailer');
   await eventually('the series has its trailer', async () => (await fetched(seriesLink.replace('/series/', '/v1/series/'))).includes('"trailer"'));

@@ -270,7 +270,8 @@ step('a video is fetched from a link, and becomes the trailer of a series', asyn
   await eventually('it is published', async () => (await studio.api('GET', '/v1/videos?q=Teaser')).videos[0].state === 'published');
 
   await page.goto(`${demo.origin}/#/series/${demo.series}`);
-  await page.getByRole('link', { name: 'Edit details and order' }).click();
+  await page.getByRole('link', { name: 'Edit details, order and prices' }).click();
+  await page.getByText('Cover and trailer').click();
   await page.getByLabel('Or use a public video').selectOption({ label: 'Teaser' });
   await studio.press('Use as the trailer');
   await reads('Everybody can watch it');

@@ -6,13 +6,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { promisify } from 'node:util';
+import { watchWords } from '../../browser/courseshop.mjs';
 import { clientOf } from '../../browser/customers.mjs';
 import { runningDemo } from '../../browser/demo.mjs';
 import { command } from '../../browser/edges.mjs';
 import { Guide } from '../../browser/guide.mjs';
 import { Inbox } from '../../browser/inbox.mjs';
 import { artifact } from '../../browser/screenshots.mjs';
-import { eventually } from '../../browser/shop.mjs';
+import { eventually, Shop } from '../../browser/shop.mjs';
 import { Teacher } from './teacher.mjs';
 import { Viewer } from './viewer.mjs';
 
@@ -28,8 +29,9 @@ const [teachersWallet, secondOwnersWallet] = demo.wallets;
 const tess = await Teacher.open(demo, guide, teachersWallet);
 const { page, studio } = tess;
 const viewers = [];
-const pass = 'Skiff Course';
-const [first, second] = ['1 Lofting', '2 Planking'];
+const course = 'Build a skiff';
+const [first, second, free] = ['1 Lofting', '2 Planking', '3 Launch day'];
+const mostActions = 20;
 const ida = Inbox.at(demo, 'ida@yard.example');
 let seriesLink;
 let lessonLink;
@@ -47,7 +49,7 @@ function step(name, run) {
   test(name, async (t) => {
     if (hasFailed) return t.skip('an earlier step has failed');
     try {
-      await run();
+      await run(t);
     } catch (e) {
       hasFailed = true;
       await page.screenshot({ path: await artifact('course-failure.png'), fullPage: true });
@@ -84,41 +86,73 @@ async function goesFromPassToPicture(viewer) {
   await viewer.watches();
 }
 
-step('a teacher without a wallet joins, and brands her site', async () => {
+step('a teacher without a wallet joins an empty site, brands it, and connects Stripe', async () => {
+  const shop = new Shop(demo);
+  for (const { id } of (await shop.api('GET', '/v1/videos')).videos) command(demo, ['video', 'delete', id, '--yes']);
+  assert.deepEqual((await shop.api('GET', '/v1/videos')).videos, []);
+  assert.deepEqual((await shop.api('GET', '/v1/series')).series, []);
+
   await page.goto(command(demo, ['member', 'invite', 'Tess', '--role', 'owner']).trim());
   await tess.press('Create a passkey');
   await tess.brand({ Name: 'Ahrens Boatyard', Colour: '#0b5c7a', Contact: 'hello@yard.example' });
+  await tess.connectStripe();
 });
 
-step('she publishes a marked course with a trailer', async () => {
+step('three marked lessons, a free one and two prices reach the home page', async (t) => {
   // Five viewers need 23 bits, which are 92 s.
   const picture = 'mandelbrot=size=480x270:rate=5:maxiter=60:end_scale=1:end_pts=300,rotate=t/9:c=gray';
-  const files = [inFolder(`${second}.mp4`), inFolder(`${first}.mp4`)];
+  const files = [inFolder(`${second}.mp4`), inFolder(`${first}.mp4`), inFolder(`${free}.mp4`)];
   await ffmpeg('-f', 'lavfi', '-i', picture, '-t', '8', '-vf', 'hflip', '-pix_fmt', 'yuv420p', files[0]);
   await ffmpeg('-f', 'lavfi', '-i', picture, '-t', '112', '-pix_fmt', 'yuv420p', files[1]);
+  await ffmpeg('-f', 'lavfi', '-i', picture, '-t', '4', '-vf', 'vflip', '-pix_fmt', 'yuv420p', files[2]);
 
-  await tess.createPass(pass);
-  seriesLink = await tess.createSeries('Build a skiff', pass);
-  await tess.publishMarked(files);
-  await tess.press('Edit details and order');
-  await tess.save(() => tess.press('From its videos and the home page'));
+  await studio.goTo('Videos');
+  const actions = await tess.countActions();
+  const seen = await watchWords(page);
+  await page.reload();
+  await tess.reads('Drop your video');
+
+  await tess.press('Sell a course');
+  await tess.field('Course title').fill(course);
+  await tess.field('Description').fill('From the first line on the floor to the morning you launch it.');
+  await tess.press('Upload options');
+  await guide.field(page, 'Mark each viewer’s copy').check();
+  await studio.upload(files, says('Choose files'));
+  await page.getByRole('listitem').filter({ hasText: free }).getByText(says('Free'), { exact: true }).click();
+  await tess.price('One payment').fill('90');
+  await tess.price('Monthly membership').fill('12');
+  await guide.photograph(page, 'course-page', 1900);
+  await tess.press('Publish and start selling');
+  await tess.reads(`${course} is on sale`);
+  await page.getByText(/as soon as (it is|they are) ready/).waitFor({ state: 'detached', timeout: 300_000 });
+
+  const home = await tess.browser.context.newPage();
+  await eventually('the home page has the course', async () => {
+    await home.goto(demo.edges[0], { waitUntil: 'networkidle' });
+    const text = await home.locator('main').innerText();
+    return [course, '3 lessons', '€90 once, or €12 a month as a member.'].every((words) => text.includes(words));
+  });
+  seriesLink = await page.getByRole('link', { name: 'View page' }).getAttribute('href');
+  await home.goto(seriesLink);
+  await home.locator('.lessons li', { hasText: free }).getByText('Free', { exact: true }).waitFor();
+  assert.deepEqual(await home.locator('.lessons h3').allInnerTexts(), [first, second, free]);
+  await home.close();
+
+  t.diagnostic(`${actions.length} presses and fields: ${actions.join(' | ')}`);
+  assert.ok(actions.includes('Course title') && actions.includes('Publish and start selling'), 'they are counted');
+  assert.ok(actions.length <= mostActions, `${actions.length} presses and fields`);
+  assert.ok(seen.pages.size > 0, 'the words are watched');
+  assert.deepEqual([...seen.words], []);
+});
+
+step('she returns to add a trailer', async () => {
+  await tess.open('Courses', course);
+  await tess.press('Cover and trailer');
   await tess.press('Make a trailer from the first episode');
   await tess.press('Make the trailer');
   await tess.reads('Everybody can watch it');
-  await tess.open('Videos', first);
-  await tess.save(() => tess.press('Show on the home page'));
+  await page.getByRole('link', { name: first, exact: true }).click();
   lessonLink = await page.locator('.side .copy code', { hasText: '/watch/' }).first().innerText();
-});
-
-step('she sells it once and monthly', async () => {
-  await tess.open('Passes', pass);
-  await tess.press('Sales');
-  await tess.press('Connect Stripe');
-  await tess.field('Restricted key').fill('rk_test_demo');
-  await studio.press(says('Connect'));
-  await tess.setPrice('90', 'Once, forever');
-  await tess.setPrice('12', 'Every month');
-  await studio.review('course-sales');
 });
 
 step('she emails her earlier customers', async () => {
@@ -129,8 +163,9 @@ step('she emails her earlier customers', async () => {
     '1043;Nina;nina@yard.example;0',
   ];
   await writeFile(inFolder('orders.csv'), orders.join('\r\n'), 'latin1');
-  await tess.press('Claim links');
-  await tess.chooseForever();
+  await tess.open('Courses', course);
+  await tess.press('View and share');
+  await tess.press('Invite earlier customers');
   await tess.press('Links for a whole list');
   await studio.upload(inFolder('orders.csv'), says('Import a CSV file'));
   await tess.press('Email their links');
@@ -212,7 +247,6 @@ step('a collector buys for USDC, and resells', async () => {
   await tess.field('Currency').selectOption('USDC');
   await tess.field('Price in USDC').fill('99');
   await tess.field('Number of passes').fill('10');
-  await tess.chooseForever();
   await studio.press('Use Purse');
   await eventually('her address', () => tess.field('Your wallet, which gets the money').inputValue());
   await tess.press('Start the sale');
@@ -230,7 +264,7 @@ step('a collector buys for USDC, and resells', async () => {
   collector.installWallet(seller);
   await collector.goto(seriesLink);
   await collector.browser.click('label.plan', '99 USDC');
-  await collector.reads(`${pass}: 99 USDC, does not expire, 10 of 10 left`);
+  await collector.reads(`${course}: 99 USDC, does not expire, 10 of 10 left`);
   await collector.browser.screenshot('course-series');
   await collector.press('Buy for 99 USDC');
   await collector.press('Purse');
@@ -267,6 +301,9 @@ step('the member cancels, and runs out; an earlier customer does not', async () 
   await phone.press('Sign in');
   await phone.press('Cancel the membership');
   await phone.reads('ends on');
+  await tess.open('Courses', course);
+  await tess.page.getByText('Advanced').click();
+  await tess.page.getByRole('link', { name: 'Sales and orders of “Membership”' }).click();
   await tess.page.locator('.facts div', { hasText: 'Cancelled in 30 days' }).getByText('1', { exact: true }).waitFor();
   await phone.goto(lessonLink);
   await phone.watches();

@@ -5,6 +5,23 @@ import { install } from '../../browser/mockwallet.mjs';
 
 const transcoding = 300_000; // ms; only detects a hang
 
+/** Runs in the page. Choosing files counts twice: the button, and the system's dialog. */
+function reportActions() {
+  const nameOf = (e) => e.ariaLabel ?? e.labels?.[0]?.textContent ?? (e.textContent || e.type);
+  let lastField;
+
+  const pressed = ({ target, isTrusted }) => {
+    const isForwarded = target.closest('label') && !target.matches('input'); // its input gets a click of its own
+    if (isTrusted && !isForwarded) window.acted(nameOf(target));
+  };
+  const typed = ({ target }) => {
+    if (target !== lastField && !target.matches('[type=checkbox], [type=radio]')) window.acted(nameOf(target));
+    lastField = target;
+  };
+  addEventListener('click', pressed, true);
+  addEventListener('input', typed, true);
+}
+
 export class Teacher {
   static async open(demo, guide, wallet) {
     const { browser, page, pages: studio } = await openCreator(demo, wallet, null);
@@ -42,49 +59,25 @@ export class Teacher {
     }
   }
 
-  async createPass(name) {
-    await this.studio.goTo(this.guide.says('Passes'));
-    await this.press('New pass');
-    await this.field('What is it called?').fill(name);
-    await this.field('How long is each pass valid?').selectOption('30 days');
-    await this.press('Create pass');
-    await this.page.getByRole('heading', { name, level: 1 }).waitFor();
+  /** Counts her presses and the fields that she fills in, from the next page load on. */
+  async countActions() {
+    const actions = [];
+    await this.page.exposeFunction('acted', (what) => actions.push(what));
+    await this.page.addInitScript(reportActions);
+    return actions;
   }
 
-  /** Returns the link of the series. */
-  async createSeries(title, pass) {
-    await this.studio.goTo(this.guide.says('Videos'));
-    await this.press('New series');
-    await this.field('Title of the series').fill(title);
-    await this.press('Create');
-    await this.press('One rule for all');
-    await this.guide.field(this.page, 'Your pass').fill(pass);
-    await this.press('Look it up');
-    await this.press('Save');
-    return this.page.getByRole('link', { name: 'Open the page' }).getAttribute('href');
+  async connectStripe() {
+    await this.studio.goTo(this.guide.says('Courses'));
+    await this.press('Sell a course');
+    await this.press('Connect Stripe');
+    await this.field('Restricted key').fill('rk_test_demo');
+    await this.studio.press(this.guide.says('Connect'));
+    await this.reads('Still needed: a title, a lesson, and a price.');
   }
 
-  async publishMarked(files) {
-    await this.press('Upload options');
-    await this.guide.field(this.page, 'Mark each viewer’s copy').check();
-    await this.studio.upload(files, this.guide.says('Choose a file'));
-    await this.page.locator('.sheet .row').nth(files.length - 1).getByRole('link').first().waitFor();
-    await this.press('Select all');
-    await this.studio.press(this.guide.says('Publish'));
-    await this.page.getByRole('alertdialog').getByRole('button', { name: 'Publish' }).click();
-    await this.page.locator('.sheet .row', { hasText: 'Published' }).nth(files.length - 1).waitFor({ timeout: transcoding });
-  }
-
-  async setPrice(amount, plan) {
-    await this.press('Set a price');
-    await this.field('Price').fill(amount);
-    await this.field('How often is it paid?').selectOption({ label: this.guide.says(plan) });
-    await this.press('Start selling');
-    await this.page.getByRole('list', { name: 'Prices by card' }).getByText(`${amount} EUR`).waitFor();
-  }
-
-  chooseForever() {
-    return this.field('How long are these passes valid?').selectOption({ label: this.guide.says('Forever') });
+  price(plan) {
+    return this.page.getByRole('textbox', { name: this.guide.says(plan) });
   }
 
   async installWallet() {

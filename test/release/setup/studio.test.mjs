@@ -171,6 +171,7 @@ step('a second passkey completes the list', async () => {
 step('she publishes a video for the holders of a new pass, and sells it by card', async () => {
   await studio.goTo('Videos');
   await studio.upload(film);
+  await page.locator('.kinds').getByText('Advanced').click();
   await page.getByText('Holders of a new pass').click();
   await page.getByLabel('What is it called?').fill('Film Club');
   await studio.press('Create pass and publish');

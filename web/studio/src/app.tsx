@@ -95,13 +95,13 @@ function Inside({ me }: { me: Me }): JSX.Element {
     main.current?.focus({ preventScroll: true }); // so that a screen reader begins to read here
   }, [route]);
   const nav: NavItem[] = [
-    { name: t('Courses'), page: 'courses', scope: 'courses:unfinished' },
+    { name: t('Courses'), page: 'courses', scope: 'videos:read' },
     { name: t('Videos'), page: 'videos', scope: 'videos:read' },
     { name: t('Passes'), page: 'passes', scope: 'videos:read' },
     { name: t('Customers'), page: 'customers', scope: 'sessions:read' },
     { name: t('Site'), page: 'site', scope: 'videos:read' },
     { name: t('Analytics'), page: 'analytics', scope: 'sessions:read' },
-    { name: t('Activity'), page: 'activity', scope: 'sessions:read' },
+    { name: t('Activity'), page: 'activity', scope: 'sessions:read', seldom: true },
     { name: t('Regions'), page: 'regions', scope: 'nodes:read', seldom: true },
     { name: t('People'), page: 'people', scope: 'people:read', seldom: true },
     { name: t('Status'), page: 'status', scope: 'videos:read', seldom: true },

@@ -72,7 +72,7 @@ export function GatePage({ of, back, gate: stored, warning, store, makeFree }: P
       {!stored ? (
         <div class="first">
           <div class="head"><div><h1>{t('Who may watch?')}</h1></div></div>
-          {waiting !== undefined && <ChooseWho busy={act.busy} outcome={waiting ? 'publish' : 'save'} chosen={save} />}
+          {waiting !== undefined && <ChooseWho of={kind === 'series' ? { series: id } : { video: id }} busy={act.busy} outcome={waiting ? 'publish' : 'save'} chosen={save} />}
           {status}
         </div>
       ) : rules ? <Builder key={JSON.stringify(stored)} rules={rules} saved={saved} save={save} edited={cancel} busy={act.busy || !!asked}>{status}</Builder>

@@ -1,5 +1,6 @@
 // A gate in a sentence.
 import type { JSX } from 'preact';
+import { isForSale } from '../course/symbols';
 import { list } from '../format';
 import { t } from '../lang';
 import type { Gate } from '../types';
@@ -22,11 +23,21 @@ export function thing(c: Condition, f: Found | undefined): string {
   return amount === '1' ? some : `${amount} ${some}`;
 }
 
+/** Whether a gate admits only the passes that the studio makes for selling. Undefined until they are known. */
+export function useIsPaid(gate: Gate | undefined): boolean | undefined {
+  const conditions = (gate && read(gate)?.ways.flat()) ?? [];
+  const found = useContracts(conditions);
+  if (conditions.length === 0 || conditions.some((c) => c.kind !== 'erc5643')) return false;
+  return found.includes(undefined) ? undefined : found.every((f) => isForSale(f?.symbol));
+}
+
 /** Who may watch, in a few words. */
 export function Sentence({ gate }: { gate: Gate }): JSX.Element {
   const rules = read(gate);
   const all = rules?.ways.flat() ?? [];
   const found = useContracts(all);
+  const isPaid = useIsPaid(gate);
+  if (isPaid) return <>{t('People who pay')}</>;
   if (!rules) return <>{t('Wallets that pass a long rule')}</>;
   if (rules.open) return <>{t('Everybody with the link')}</>;
   let at = 0;

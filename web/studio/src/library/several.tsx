@@ -1,21 +1,14 @@
 // Changes several videos at once, after saying what that does to viewers.
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { call } from '../api';
 import { ConfirmLoss, type EmptiedPass, type LossQuestion, stopRenewals } from '../customers/loss';
 import { Fault } from '../ui/bits';
 import { t } from '../lang';
 import type { Activity } from '../activity/events';
-import { remove } from '../video/actions';
+import { changeAll, remove } from '../video/actions';
 import { joinQuestion } from '../series/join';
 import type { Video } from '../types';
 import { useAct, useSeries } from '../use';
-
-async function changeAll(videos: Video[], what: Record<string, unknown>): Promise<void> {
-  const answer = await call<{ results: { problem?: { detail: string } }[] }>('POST', '/v1/videos:batch', { videos: videos.map((v) => v.id), ...what });
-  const refused = answer.results.flatMap((r) => r.problem?.detail ?? []);
-  if (refused.length > 0) throw new Error(t('{n} of {all} were not changed: {why}', { n: refused.length, all: videos.length, why: refused[0] ?? '' }));
-}
 
 export function Several({ picked, activity, done }: { picked: Video[]; activity?: Activity | undefined; done: () => void }): JSX.Element {
   const series = useSeries();

@@ -38,7 +38,7 @@ export function NewShow({ after }: { after: string }): JSX.Element {
       {show ? (
         <section>
           <h2>{t('Who may watch?')}</h2>
-          <ChooseWho busy={act.busy} outcome="save" chosen={(gate) => admit(show.id, gate)} />
+          <ChooseWho of={{ video: show.id }} busy={act.busy} outcome="save" chosen={(gate) => admit(show.id, gate)} />
           <Fault error={act.error} />
         </section>
       ) : (

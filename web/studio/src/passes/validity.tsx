@@ -8,10 +8,11 @@ import { secondsPerDay } from './pass';
 const days = [1, 7, 30, 90, 365];
 
 /** A time span in words. */
-export const span = (seconds: number): string =>
-  seconds < secondsPerDay
-    ? t('{n} hours', { n: Math.ceil(seconds / 3600) })
-    : t('{n} days', { n: Math.round(seconds / secondsPerDay) });
+export function span(seconds: number): string {
+  if (seconds >= century) return t('100 years');
+  if (seconds < secondsPerDay) return t('{n} hours', { n: Math.ceil(seconds / 3600) });
+  return t('{n} days', { n: Math.round(seconds / secondsPerDay) });
+}
 
 /** How long the passes of a sale are valid, in words. */
 export const termText = (seconds: number): string =>
@@ -44,7 +45,7 @@ interface TermProps {
 /** Lets some passes of a collection that expires last for ever, as for a course that is also sold monthly. */
 export function Term({ usual, seconds, set }: TermProps): JSX.Element | null {
   const id = useId();
-  if (!usual) return null;
+  if (!usual || usual >= century) return null;
   return (
     <div class="field">
       <label for={id}>{t('How long are these passes valid?')}</label>

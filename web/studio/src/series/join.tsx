@@ -12,11 +12,12 @@ import { useAct } from '../use';
 import { prepared } from '../video/status';
 import { seriesQuestion } from './rule';
 
-/** Undefined if there is nothing to ask. Videos that only leave a series keep their rule. */
+/** Undefined if there is nothing to ask. Videos that only leave a series keep their rule. `copied` follows a copy. */
 export async function joinQuestion(
   picked: Video[],
   id: string,
   all: Series[],
+  copied = (): unknown => go(to('series', id)),
 ): Promise<Omit<LossQuestion, 'does'> | undefined> {
   const series = all.find((s) => s.id === id);
   if (!series) return undefined;
@@ -34,11 +35,11 @@ export async function joinQuestion(
     question: `${t('Move to “{series}”?', { series: series.title })} ${effects}`,
     change: series.gate && { action: 'set_gate', videos: videos.map((v) => v.id), gate: series.gate },
     yes: t('Move'),
-    children: canCopy && <CopyInstead key={id} videos={videos} series={series} />,
+    children: canCopy && <CopyInstead key={id} videos={videos} series={series} done={copied} />,
   };
 }
 
-function CopyInstead({ videos, series }: { videos: Video[]; series: Series }): JSX.Element {
+function CopyInstead({ videos, series, done }: { videos: Video[]; series: Series; done: () => unknown }): JSX.Element {
   const act = useAct();
   const copied = useRef(0); // a second press goes on where the first has failed
   const copy = async (): Promise<void> => {
@@ -46,7 +47,7 @@ function CopyInstead({ videos, series }: { videos: Video[]; series: Series }): J
       await call('POST', `/v1/videos/${v.id}:clip`, { series: series.id });
       copied.current++;
     }
-    go(to('series', series.id));
+    await done();
   };
 
   return (

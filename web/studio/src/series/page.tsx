@@ -8,7 +8,6 @@ import { Sentence } from '../gate/sentence';
 import { t } from '../lang';
 import { Library } from '../library/page';
 import { to } from '../route';
-import { EditSeries } from './edit';
 import { WholeSeries } from './whole';
 import { seriesCode } from '../share/code';
 import { EmbedCode } from '../share/embed';
@@ -30,7 +29,6 @@ export function SeriesPage({ id, part }: { id: string; part: string }): JSX.Elem
     const warning = s.gate && <WholeSeries series={s} />;
     return <GatePage of={s.title} back={to('series', id)} gate={s.gate} warning={warning} store={(gate) => change({ gate })} />;
   }
-  if (part === 'edit' && may) return <EditSeries series={s} change={change} />;
   return (
     <Library series={s}>
       <div class="series-panels lower">
@@ -39,7 +37,7 @@ export function SeriesPage({ id, part }: { id: string; part: string }): JSX.Elem
           {s.watch_url ? <Copy text={s.watch_url} of={t('Link to the series')} /> : <p class="note">{t('There will be a link as soon as a region plays your videos.')}</p>}
           <p class="note">{t('Anyone with this link sees all published and announced episodes, including unlisted ones. Drafts stay hidden.')}</p>
           <p class="buttons">
-            {may && <a class="button" href={to('series', id, 'edit')}>{t('Edit details and order')}</a>}
+            {may && <a class="button" href={to('course', id)}>{t('Edit details, order and prices')}</a>}
             {s.watch_url && <a class="button" href={s.watch_url} target="_blank" rel="noopener">{t('Open the page')}</a>}
           </p>
           {s.watch_url && (

@@ -10,6 +10,7 @@ import { Choose, DropAnywhere } from '../ui/files';
 import { limit } from '../format';
 import { ChooseWho } from '../gate/choose';
 import { useCount } from '../gate/count';
+import { useIsPaid } from '../gate/sentence';
 import { GivePasses } from '../passes/give';
 import { t } from '../lang';
 import { publish, setGate } from '../video/actions';
@@ -41,12 +42,12 @@ export function Welcome(): JSX.Element {
   return (
     <div class="first">
       <DropAnywhere dropped={take} />
-      <div class="head"><div><h1>{t('A video that only your people can open')}</h1><p>{t('Three steps, about three minutes. You can change everything later.')}</p></div></div>
+      <div class="head"><div><h1>{t('A video that only your people can open')}</h1><p>{t('Three steps, about three minutes.')}</p></div><a class="button" href={to('course', 'new')}>{t('Sell a course')}</a></div>
       <Step n={1} title={t('Drop your video')}>
         <div class="big-drop">
           <b>{t('Drop it here')}</b>
           <span class="soft">{t('or')}</span>
-          <Choose class="main" chosen={take}>{t('Choose a file')}</Choose>
+          <Choose many class="main" chosen={take}>{t('Choose a file')}</Choose>
           <span class="note">{limits.data ? t('Any format, up to {size}.', { size: limit(limits.data.max_bytes) }) : t('Any format.')} {t('It stays on your own server.')}</span>
         </div>
         <UploadOptions value={options} set={setOptions} />
@@ -92,7 +93,7 @@ export function Steps({ id }: { id: string }): JSX.Element {
       </Step>
       <Step n={2} title={t('Say who may watch')}>
         <OldFileWarning video={v} />
-        <ChooseWho busy={act.busy} outcome={v.publish ? 'publish' : 'offer'} chosen={choose} />
+        <ChooseWho of={{ video: id }} busy={act.busy} outcome={v.publish ? 'publish' : 'offer'} chosen={choose} />
         {!v.publish && <p class="note">{t('To add details first or to schedule the video, save it as a draft.')} <a href={to('video', id)}>{t('Not yet')}</a></p>}
         <Fault error={act.error} />
       </Step>
@@ -105,9 +106,10 @@ export function Steps({ id }: { id: string }): JSX.Element {
 function Ready({ video: v, gate, status, children }: { video: Video; gate: Gate; status: Status; children: ComponentChildren }): JSX.Element {
   const open = gate.public === true;
   const [arrived, setArrived] = useState(0);
-  const count = useCount(open ? undefined : gate, arrived);
+  const isPaid = useIsPaid(gate);
+  const count = useCount(open || isPaid !== false ? undefined : gate, arrived);
   const live = v.state === 'published' || v.playable === true;
-  const who = open ? t('Everybody can open it.') : count && !count.counting && count.exact && count.wallets === 0 ? t('Nobody has a pass yet.') : count && !count.counting ? t('{n} wallets can open it. Everybody else learns what they need.', { n: count.wallets }) : t('Only those who may watch can open it. Everybody else learns what they need.');
+  const who = open ? t('Everybody can open it.') : isPaid ? t('People who pay can open it. Everybody else sees the price.') : count && !count.counting && count.exact && count.wallets === 0 ? t('Nobody has a pass yet.') : count && !count.counting ? t('{n} wallets can open it. Everybody else learns what they need.', { n: count.wallets }) : t('Only those who may watch can open it. Everybody else learns what they need.');
   return (
     <div class="first">
       <div class="head"><div><h1>{t('Your link is ready')}</h1><p>{who}</p></div></div>
@@ -118,7 +120,7 @@ function Ready({ video: v, gate, status, children }: { video: Video; gate: Gate;
       {!open && !v.poster && (
         <p class="note up2">{t('Its thumbnail is blurred, so that it gives nothing away. Pick a sharp one under “Edit details”.')}</p>
       )}
-      {!open && <GivePasses gate={gate} arrived={setArrived} />}
+      {!open && isPaid === false && <GivePasses gate={gate} arrived={setArrived} />}
       <div class="up2 buttons">
         {live && v.watch_url && <a class="button" href={v.watch_url} target="_blank" rel="noreferrer">{t('See it as a stranger does')}</a>}
         <a class="button" href={to('video', v.id)}>{t('Edit details')}</a>

@@ -1,4 +1,5 @@
 import { absent, call } from '../api';
+import { t } from '../lang';
 import type { Gate, Video } from '../types';
 import { cancel } from '../upload/uploads';
 
@@ -16,6 +17,21 @@ export const setGate = (id: string, gate: Gate): Promise<Gate> => call('PUT', `/
 
 /** Changes what a video says about itself. */
 export const change = (id: string, what: Changes): Promise<Video> => call('PATCH', `/v1/videos/${id}`, what);
+
+const batchSize = 100; // videos in one request
+
+/** Changes several videos in their order, and rejects if the origin refuses any. */
+export async function changeAll(videos: Video[], what: Record<string, unknown>): Promise<void> {
+  const refused: string[] = [];
+  for (let from = 0; from < videos.length; from += batchSize) {
+    const batch = { videos: videos.slice(from, from + batchSize).map((v) => v.id), ...what };
+    const answer = await call<{ results: { problem?: { detail: string } }[] }>('POST', '/v1/videos:batch', batch);
+    refused.push(...answer.results.flatMap((r) => r.problem?.detail ?? []));
+  }
+
+  const [why] = refused;
+  if (why) throw new Error(t('{n} of {all} were not changed: {why}', { n: refused.length, all: videos.length, why }));
+}
 
 /** Deletes a video, with its upload from this tab. It may be deleted already. */
 export async function remove(id: string): Promise<void> {

@@ -4,21 +4,24 @@ import { useState } from 'preact/hooks';
 import { ConfirmLossButton, type EmptiedPass, stopRenewals } from '../customers/loss';
 import { useCount } from '../gate/count';
 import { GivePasses } from '../passes/give';
-import { Sentence } from '../gate/sentence';
+import { Sentence, useIsPaid } from '../gate/sentence';
 import { t } from '../lang';
 import { to } from '../route';
 import type { Series } from '../types';
 import { ConfirmButton } from '../ui/bits';
 import { useLoad } from '../use';
 import { change } from './actions';
+import { Price } from './price';
 import type { SectionProps } from './section';
 
-export function WhoMayWatch({ video: v, may, save }: SectionProps): JSX.Element {
+export function WhoMayWatch(props: SectionProps): JSX.Element {
+  const { video: v, may, save } = props;
+  const isPaid = useIsPaid(v.gate);
   const series = useLoad<Series>(v.series ? `/v1/series/${v.series}` : null).data;
   const shared = series?.gate ? series : undefined; // its rule is that of all its videos but the free ones
   const isFree = !!shared && !!v.free;
   const [arrived, setArrived] = useState(0);
-  const count = useCount(v.gate && !v.gate.public ? v.gate : undefined, arrived);
+  const count = useCount(v.gate && !v.gate.public && !isPaid ? v.gate : undefined, arrived);
   const setFree = (free: boolean) => (toStop: EmptiedPass[] = []): void => void save(async () => {
 const changed = await change(v.id, { free });
 await stopRenewals(toStop);
@@ -31,7 +34,8 @@ return changed;
       {count && (
         <p class="up1 note">{count.counting ? t('Being counted') : t('{n} wallets today', { n: count.wallets })}</p>
       )}
-      {may && v.gate && <GivePasses gate={v.gate} arrived={setArrived} />}
+      {v.gate && !shared && (!v.series || series) && <Price {...props} />}
+      {may && v.gate && !isPaid && <GivePasses gate={v.gate} arrived={setArrived} />}
       {shared && (
         <p class="note up1">
           {isFree
@@ -41,6 +45,7 @@ return changed;
       )}
       {may && (
         <p class="buttons up2">
+          {shared && isPaid && <a class="button" href={to('course', shared.id)}>{t('Change the prices')}</a>}
           {!isFree && (
             <a class={v.gate ? 'button' : 'button main'} href={to('video', v.id, 'gate')}>
               {v.gate ? t('Change') : t('Say who may watch')}

@@ -1,0 +1,128 @@
+// Publishes a course. It reads the records, and does only what they lack, so the next attempt goes on after a failure.
+import { call } from '../api';
+import { type EmptiedPass, type LossQuestion, stopRenewals } from '../customers/loss';
+import { t } from '../lang';
+import { isOpenShow } from '../live/show';
+import type { Collection } from '../passes/pass';
+import type { Series, Video } from '../types';
+import { changeAll } from '../video/actions';
+import type { Edits } from './edits';
+import { admits, withPasses } from './gates';
+import { type Choice, choicesOf, isChanged, type Market, ownRecipe, readMarket, sharersOf } from './plans';
+import { type Course, readCourse } from './records';
+import { endSales, ensurePass, replaceSales, setOnlyPrice } from './selling';
+
+/** Resolves with the passes whose renewals are to be stopped, or with undefined if the creator cancels. */
+export type Ask = (question: Omit<LossQuestion, 'does'>) => Promise<EmptiedPass[] | undefined>;
+
+/** The lessons that wait for the course's button. A schedule and a show keep their own time. */
+export const draftsOf = ({ lessons }: Course): Video[] =>
+  lessons.filter((v) => !v.publish && !v.publish_at && v.state !== 'published' && !isOpenShow(v));
+
+export const isPublished = (course: Course): boolean =>
+  !!course.series.gate && course.lessons.length > draftsOf(course).length;
+
+export const isOnHomePage = ({ series, lessons }: Course): boolean =>
+  series.visibility === 'public' && lessons.some((v) => v.listed);
+
+const change = (id: string, what: Partial<Series>): Promise<Series> => call('PATCH', `/v1/series/${id}`, what);
+
+/** The membership's pass, if the course is to leave it. Its prices then stay for the other courses. */
+export function leftMembership(series: Series, market: Market, choices: Choice[]): Collection | undefined {
+  const plans = choices.filter((c) => c.kind === 'membership');
+  const offered = plans.find((c) => c.isOffered);
+  if (!offered || plans.some((c) => c.isOn)) return undefined;
+  return sharersOf(offered, series, market).length > 0 ? offered.pass : undefined;
+}
+
+/** Returns false if the creator has cancelled. */
+export async function publishCourse(id: string, edits: Edits, ask: Ask): Promise<boolean> {
+  const market = await readMarket(id);
+  const { series } = await readCourse(id);
+  const choices = choicesOf(series, market, edits);
+  const left = leftMembership(series, market, choices);
+  const started = choices.filter((c) => c.isOn && isChanged(c));
+
+  const recipes = started.filter((c) => c.kind !== 'other').map((c) => c.recipe);
+  if (left) recipes.push(ownRecipe(series)); // so that the gate is never empty
+  const distinct = new Map(recipes.map((recipe) => [recipe.symbol, recipe]));
+  const passes = await Promise.all([...distinct.values()].map((recipe) => ensurePass(market, recipe)));
+  const passOf = (c: Choice): Collection | undefined =>
+    c.kind === 'other' ? c.pass : passes.find((pass) => pass.symbol === c.recipe.symbol);
+
+  const toStop = await setGate(await readCourse(id), passes, left, edits, ask);
+  if (!toStop) return false;
+
+  for (const choice of started) {
+    const pass = passOf(choice);
+    if (!pass || !choice.terms) throw new Error(t('A plan has no price.'));
+    if (choice.partner) await addToBundle(choice.partner.id, pass);
+    await (choice.kind === 'other' ? replaceSales : setOnlyPrice)(pass, choice.terms, choice.sales);
+  }
+
+  const dropped = choices.filter((c) => !c.isOn && c.isOffered && !(left && c.kind === 'membership'));
+  await endSales(dropped.flatMap((c) => c.sales));
+
+  await publishLessons(await readCourse(id), edits);
+  await stopRenewals(toStop);
+  return true;
+}
+
+/** Asks first if somebody may lose a lesson. */
+async function setGate(
+  { series, lessons }: Course,
+  passes: Collection[],
+  left: Collection | undefined,
+  edits: Edits,
+  ask: Ask,
+): Promise<EmptiedPass[] | undefined> {
+  if (!left && passes.every((pass) => admits(series.gate, pass))) return [];
+
+  const paid = lessons.filter((v) => !v.free && !edits.free?.includes(v.id));
+  const replacesRules = !series.gate || series.gate.public === true;
+  const replaced = replacesRules ? paid.filter((v) => v.gate).length : 0;
+  let question = '';
+  if (left) question = t('Take this course out of the membership? Its members lose it at once.');
+  if (replaced > 0) {
+    question = t('{n} videos have another rule now. Only people who pay for this course will be able to watch.', {
+      n: replaced,
+    });
+  }
+
+  let toStop: EmptiedPass[] | undefined = [];
+  if (question) {
+    const gate = withPasses(series.gate, passes, left);
+    toStop = await ask({ question, change: { action: 'set_gate', series: series.id, gate }, yes: t('Publish anyway') });
+    if (!toStop) return undefined;
+  }
+
+  // The question may have been open for long, and a pass that was added meanwhile must stay.
+  const now = question ? await call<Series>('GET', `/v1/series/${series.id}`) : series;
+  await change(series.id, { gate: withPasses(now.gate, passes, left) });
+  return toStop;
+}
+
+async function addToBundle(id: string, pass: Collection): Promise<void> {
+  const { gate, title } = await call<Series>('GET', `/v1/series/${id}`);
+  if (admits(gate, pass)) return;
+  if (!gate || gate.public === true) throw new Error(t('“{title}” is not for sale any more.', { title }));
+  await change(id, { gate: withPasses(gate, [pass]) });
+}
+
+async function publishLessons(course: Course, edits: Edits): Promise<void> {
+  const { series, lessons } = course;
+  const newlyFree = lessons.filter((v) => edits.free?.includes(v.id) && !v.free);
+  await changeAll(newlyFree, { patch: { free: true } });
+
+  const listed = edits.isOnHomePage ?? isOnHomePage(course);
+  const moves = listed !== isOnHomePage(course);
+  if (moves) await change(series.id, { visibility: listed ? 'public' : 'episodes' });
+
+  const drafts = edits.keepsDrafts ? [] : draftsOf(course);
+  const relisted = edits.isOnHomePage === undefined ? drafts : lessons;
+  await changeAll(
+    relisted.filter((v) => !!v.listed !== listed),
+    { patch: { listed } },
+  );
+  await changeAll(drafts, { publish: true });
+}
