@@ -188,12 +188,12 @@ suites:
     run: cd web && npm test --silent
 
   - name: test-browser-risks
-    about: a course's storefront, a purchase by card with its refund, cancelling, and a show with a sale and faults, in Chromium
+    about: a course's storefront, a purchase by card with its refund, cancelling, earnings, and a show with a sale and faults, in Chromium
     tier: test-all
     part_of: test-browser-untimed
     needs: &browser [setup, setup-web, setup-browser, build]
     machine: shared
-    each: echo live bycard showstart course cancel
+    each: echo live bycard showstart course cancel overview
     run: MAIN=yes PICTURES=${PICTURES:-no} test/browser/run.sh $EACH.test.mjs
 
   - name: test-browser-main
@@ -345,7 +345,7 @@ suites:
     run: FROM=$EACH go test -vet=off -json -parallel 4 -timeout 30m -count=1 ./test/release/upgrade
 
   - name: test-shop-model
-    about: N=2000 random histories of two years of sales by card, starting with SEED, against an independent ledger; six planted faults
+    about: N=2000 random histories of two years of sales by card, starting with SEED, against an independent ledger; seven planted faults
     tier: test-all
     needs: [setup]
     machine: shared

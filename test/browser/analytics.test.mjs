@@ -103,7 +103,7 @@ test('the pages agree on who watched, who waited and who was cut off', async (t)
   await look(page, 'analytics');
 
   await page.goto(`${demo.origin}/#/live`);
-  await page.getByRole('link', { name: 'Activity' }).and(page.locator('[aria-current]')).waitFor();
+  await page.locator('nav [aria-current]', { hasText: 'Activity' }).waitFor({ state: 'attached' });
   const lines = (type) => page.locator(`.event[data-type="access.${type}"]`, { hasText: title });
   await lines('denied').waitFor();
   assert.equal((await api(page, 'GET', `/v1/events?video=${id}&type=access.denied`)).events.length, 1);

@@ -151,7 +151,7 @@ step('she turns the options on, and Stripe is asked first', async () => {
 step('a member begins a trial, and her email has the price, the renewal and the terms', async () => {
   phone = await newDevice();
   await phone.page.goto(buyPage);
-  await phone.reads('free for 7 days. Then it is €9 + tax a month');
+  await phone.reads('7-day free trial is for new members. Then it is €9 + tax a month');
   await inspect(phone.page, 'cancel-buy');
   await signIn(phone.page, ida);
   await payAtStripe(phone);

@@ -39,7 +39,7 @@ export class StudioPage {
 
   /** Opens the studio and signs in with the operator's token. */
   async signIn() {
-    await this.page.goto(`${this.demo.origin}/`);
+    await this.page.goto(`${this.demo.origin}/#/videos`);
     await this.enterToken();
   }
 
@@ -54,14 +54,14 @@ export class StudioPage {
     return this.page.getByRole('button', { name, exact }).click();
   }
 
-  /** Follows a link of the navigation bar. A narrow screen has some of them in the account menu. */
+  /** Follows a link of the navigation bar. Some of them are under More. */
   async goTo(name) {
     const bar = this.page.getByRole('navigation', { name: 'Studio' });
-    const link = bar.getByRole('link', { name, includeHidden: true });
+    const link = bar.getByRole('link', { name, includeHidden: true }).first();
     await link.waitFor({ state: 'attached' });
     if (await link.isVisible()) return link.click();
-    await this.page.locator('.account summary').click();
-    await this.page.locator('.account').getByRole('link', { name }).click();
+    await bar.getByText('More', { exact: true }).click();
+    await bar.getByRole('link', { name }).click();
   }
 
   /** Follows a link, expects the question about unsaved work, and stays. */

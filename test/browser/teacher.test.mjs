@@ -229,8 +229,7 @@ step('an editor who has lost her passkey gets back in, and whoever has it is sig
   await lost.isIn();
 
   await page.setViewportSize({ width: 375, height: 800 });
-  await tess.openMenu();
-  await tess.follow('People');
+  await tess.goTo('People');
   const edda = page.locator('.entry', { hasText: 'Edda' });
   await edda.getByRole('button', { name: 'Create a recovery link' }).click();
   await tess.confirm('Create the link');

@@ -79,6 +79,7 @@ test('the tutorial leads to a gated video on a site, and can be continued', { ti
   await watch.awaitFrames(5);
 
   await page.goto(/https:\S+/.exec(await type(studio))[0]);
+  await page.getByRole('navigation').getByText('More').click();
   await page.getByRole('link', { name: 'Activity' }).click();
   await page.locator('.event[data-type="access.revoked"]').first().getByText('show proof').click();
   await page.getByText('signed this:').filter({ visible: true }).waitFor();

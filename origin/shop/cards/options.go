@@ -188,6 +188,8 @@ func (s *Service) Forms() (out Forms) {
 	if s.account == nil {
 		return Forms{}
 	}
-	hasSold := len(s.sales) > 0 || len(s.orders) > 0 // a restored database may lack the sales of its orders
-	return Forms{Cancel: o.CancelPage && s.hasMemberships, Withdraw: o.WithdrawalPage && hasSold}
+	return Forms{Cancel: o.CancelPage && s.hasMemberships, Withdraw: o.WithdrawalPage && s.hasSold()}
 }
+
+// hasSold needs s.mu. A restored database may lack the sales of its orders.
+func (s *Service) hasSold() bool { return len(s.sales) > 0 || len(s.orders) > 0 }

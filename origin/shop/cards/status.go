@@ -33,6 +33,7 @@ type Status struct {
 	Account     *Account  `json:"account,omitempty"` // nil unless connected
 	Options     *Options  `json:"options,omitempty"` // likewise
 	SendsMail   bool      `json:"sends_mail,omitempty"`
+	Sells       bool      `json:"sells,omitempty"` // a price was ever set
 	PolledAt    time.Time `json:"polled_at,omitzero"`
 	Problem     string    `json:"problem,omitempty"` // of the work that has failed, and not succeeded since
 	Unfulfilled int       `json:"unfulfilled"`       // paid orders without a pass
@@ -61,6 +62,7 @@ func (s *Service) Status() Status {
 
 	shown := s.account.Account
 	out.Account, out.Options, out.SendsMail = &shown, &options, sendsMail
+	out.Sells = s.hasSold()
 	problems := s.listProblems()
 	if lacksTerms {
 		problems = append(problems, whileWithoutTerms)

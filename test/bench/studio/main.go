@@ -2,7 +2,8 @@
 //
 // It starts a demo cluster whose origin has 10,000 videos and a million events (seed.go), opens each page in
 // Chromium to learn which calls it makes (pages.mjs), and repeats these calls for other videos (pages.go). It also queries
-// the analytics of a year (analytics.go). Another origin gets ten thousand customers to list (customers.go).
+// the analytics of a year (analytics.go). Another origin gets ten thousand customers to list (customers.go), and a third
+// has 100,000 payments to sum up (overview.go).
 //
 // Storing so many events takes some minutes; -data keeps them for the next run.
 //
@@ -29,8 +30,8 @@ import (
 )
 
 type options struct {
-	videos, events, plays, visits, holders, customers, rounds int
-	only, data                                                string
+	videos, events, plays, visits, holders, customers, payments, rounds int
+	only, data                                                          string
 }
 
 func main() {
@@ -41,8 +42,9 @@ func main() {
 	flag.IntVar(&o.visits, "visits", 100, "how often each page is opened")
 	flag.IntVar(&o.holders, "holders", 10_000, "wallets that hold a pass")
 	flag.IntVar(&o.customers, "customers", 10_000, "customers of the origin")
+	flag.IntVar(&o.payments, "payments", 100_000, "payments by card")
 	flag.IntVar(&o.rounds, "rounds", 10, "repetitions of each count")
-	flag.StringVar(&o.only, "only", "", "pages, customers or counts; empty for all")
+	flag.StringVar(&o.only, "only", "", "pages, customers, overview or counts; empty for all")
 	flag.StringVar(&o.data, "data", "", "folder for the videos and events, which stay there for the next run; empty for a temporary one")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
@@ -64,6 +66,9 @@ func run(ctx context.Context, o options) error {
 	}
 	if o.only == "" || o.only == "customers" {
 		err = errors.Join(err, customers(ctx, o))
+	}
+	if o.only == "" || o.only == "overview" {
+		err = errors.Join(err, overview(ctx, o))
 	}
 	if o.only == "" || o.only == "counts" {
 		err = errors.Join(err, counts(ctx, int64(o.holders), o.rounds))

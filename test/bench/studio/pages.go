@@ -68,13 +68,13 @@ func pages(ctx context.Context, o options) (err error) {
 	if err := makeCollections(ctx, demo); err != nil {
 		return err
 	}
-	all, err := look(ctx, demo, o)
+	all, err := look(ctx, demo, o, "pages")
 	if err != nil {
 		return err
 	}
 	fmt.Printf("%-34s %5s %9s %8s %8s\n", "page", "calls", "KB", "p50", "p95")
 	for _, p := range all {
-		if e := measure(ctx, demo, p, o); e != nil {
+		if e := measure(ctx, demo, p, o, aim); e != nil {
 			err = errors.Join(err, e)
 		}
 	}
@@ -102,9 +102,9 @@ func startDemo(dir, stored string) (*harness.Cluster, error) {
 	return harness.Start("--data", dir)
 }
 
-// look opens each page in Chromium and returns what it asks for.
-func look(ctx context.Context, demo *harness.Cluster, o options) (all []page, err error) {
-	facts, err := json.Marshal(map[string]any{"demo": demo, "video": videoID(o.videos - 1 - o.videos%100)})
+// look opens each page of a part of the benchmark in Chromium, and returns what it asks for.
+func look(ctx context.Context, demo *harness.Cluster, o options, part string) (all []page, err error) {
+	facts, err := json.Marshal(map[string]any{"demo": demo, "part": part, "video": videoID(o.videos - 1 - o.videos%100)})
 	if err != nil {
 		return nil, err
 	}
@@ -118,7 +118,7 @@ func look(ctx context.Context, demo *harness.Cluster, o options) (all []page, er
 }
 
 // measure repeats the calls of a page for other videos, and prints how long they took.
-func measure(ctx context.Context, demo *harness.Cluster, p page, o options) error {
+func measure(ctx context.Context, demo *harness.Cluster, p page, o options, aim time.Duration) error {
 	random := rand.New(rand.NewPCG(3, 4))
 	var took []time.Duration
 	slowest, number := map[string]time.Duration{}, map[string]int{}

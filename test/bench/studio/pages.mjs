@@ -1,16 +1,17 @@
 // Opens each page of the studio in Chromium and prints the calls that it makes, as JSON.
 //
-// usage: node pages.mjs '{"demo": …, "video": "id"}'
+// usage: node pages.mjs '{"demo": …, "part": "pages", "video": "id"}'
 import { openBrowser } from '../../browser/chromium.mjs';
 import { StudioPage } from '../../browser/studiopage.mjs';
 
-const { demo, video } = JSON.parse(process.argv[2]);
+const { demo, part, video } = JSON.parse(process.argv[2]);
 const browser = await openBrowser(demo);
 const { page } = browser;
 const studio = new StudioPage(page, demo);
 await studio.signIn();
 const cookie = (await page.context().cookies(demo.origin)).map((c) => `${c.name}=${c.value}`).join('; ');
 
+const overview = [['Overview', '#/overview', 'Latest payments']];
 const pages = [
   ['Videos', '#/videos', 'Videos'],
   ['Videos, with a search', '#/videos', 'Videos', () => page.getByRole('searchbox').fill('planking')],
@@ -38,7 +39,7 @@ function steps(calls) {
 }
 
 const found = [];
-for (const [name, address, heading, act] of pages) {
+for (const [name, address, heading, act] of { pages, overview }[part]) {
   await page.goto('about:blank');
   const calls = new Map();
   const follow = async (request) => {

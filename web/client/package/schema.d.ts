@@ -5008,6 +5008,8 @@ export interface components {
             options?: components["schemas"]["CardOptions"];
             /** @description The site sends email, which some options need. */
             sends_mail?: boolean;
+            /** @description An account is connected, and a price was set at some time. */
+            sells?: boolean;
         };
         /** @description What holds for all sales by card. The first three work only while the site sends email. */
         CardOptions: {

@@ -9,6 +9,7 @@ import { words } from './errors';
 import { t } from './lang';
 import { lazy } from './ui/lazy';
 import { Library } from './library/page';
+import { Navigation, useFirstPage } from './navigation';
 import { go, to, useRoute } from './route';
 import { byLink, codeInAddress, forgetInvitation, takeCode } from './signin/login';
 import { useSession } from './signin/session';
@@ -16,13 +17,14 @@ import { SetupPrompt } from './setup/prompt';
 import { FailureBanner } from './status/banner';
 import { Steps } from './upload/steps';
 import type { Me } from './types';
-import { allows, isOwner, RefreshWho, Who } from './signin/who';
+import { RefreshWho, Who } from './signin/who';
 
 const code = takeCode();
 // A link that is pasted into an open tab changes only the hash.
 addEventListener('hashchange', () => codeInAddress() && location.reload());
 
 // The library and the first steps come with the frame. Each other page is a script of its own.
+const Overview = lazy('overview', async () => (await import('./overview/page')).Overview);
 const VideoPage = lazy('video', async () => (await import('./video/page')).VideoPage);
 const NewShow = lazy('show', async () => (await import('./live/create')).NewShow);
 const SeriesPage = lazy('series', async () => (await import('./series/page')).SeriesPage);
@@ -72,20 +74,10 @@ export function App(): JSX.Element {
   );
 }
 
-const mostInBar = 6; // pages that fit at the foot of a phone
-
-interface NavItem {
-  name: string;
-  page: string;
-  scope: string;
-  /** A phone has it in the account menu, if the bar is full. */
-  seldom?: boolean;
-  ownersOnly?: boolean;
-}
-
 function Inside({ me }: { me: Me }): JSX.Element {
   const route = useRoute();
-  const [first = 'videos', id = '', part = ''] = route;
+  const firstPage = useFirstPage(me, route.length === 0);
+  const [first = firstPage, id = '', part = ''] = route;
   const main = useRef<HTMLElement>(null);
   const before = useRef(route.join('/'));
   useEffect(() => {
@@ -94,34 +86,13 @@ function Inside({ me }: { me: Me }): JSX.Element {
     scrollTo(0, 0);
     main.current?.focus({ preventScroll: true }); // so that a screen reader begins to read here
   }, [route]);
-  const nav: NavItem[] = [
-    { name: t('Courses'), page: 'courses', scope: 'videos:read' },
-    { name: t('Videos'), page: 'videos', scope: 'videos:read' },
-    { name: t('Passes'), page: 'passes', scope: 'videos:read' },
-    { name: t('Customers'), page: 'customers', scope: 'sessions:read' },
-    { name: t('Site'), page: 'site', scope: 'videos:read' },
-    { name: t('Analytics'), page: 'analytics', scope: 'sessions:read' },
-    { name: t('Activity'), page: 'activity', scope: 'sessions:read', seldom: true },
-    { name: t('Regions'), page: 'regions', scope: 'nodes:read', seldom: true },
-    { name: t('People'), page: 'people', scope: 'people:read', seldom: true },
-    { name: t('Status'), page: 'status', scope: 'videos:read', seldom: true },
-    { name: t('Setup'), page: 'setup', scope: 'videos:read', seldom: true, ownersOnly: true },
-  ];
-  const at = { course: 'courses', video: 'videos', new: 'videos', series: 'videos', live: 'activity', pass: 'passes', customer: 'customers' }[first] ?? first;
-  const allowed = nav.filter((p) => allows(me, p.scope) && (!p.ownersOnly || isOwner(me)));
-  const tucked = allowed.length > mostInBar ? allowed.filter((p) => p.seldom) : [];
-  const link = (p: NavItem): JSX.Element => (
-    <a key={p.page} href={to(p.page)} class={tucked.includes(p) ? 'seldom' : undefined} aria-current={p.page === at ? 'page' : undefined}>{p.name}</a>
-  );
   return (
     <>
       <button type="button" class="skip" onClick={() => main.current?.focus()}>{t('Skip to the page')}</button>
       <header class="top">
-        <a class="brand" href={to('videos')}><Ring is="" class="mark" />StreamGate</a>
-        <nav aria-label={t('Studio')}>
-          {allowed.map(link)}
-        </nav>
-        <AccountMenu me={me}>{tucked.map(link)}</AccountMenu>
+        <a class="brand" href={to()}><Ring is="" class="mark" />StreamGate</a>
+        <Navigation me={me} page={first} />
+        <AccountMenu me={me} />
       </header>
       {first !== 'status' && <FailureBanner />}
       <main id="main" ref={main} tabIndex={-1}>{page(me, first, id, part)}</main>
@@ -131,6 +102,10 @@ function Inside({ me }: { me: Me }): JSX.Element {
 
 function page(me: Me, first: string, id: string, part: string): ComponentChildren {
   switch (first) {
+    case '':
+      return null;
+    case 'overview':
+      return <Overview />;
     case 'videos':
       return <><SetupPrompt /><Library /></>;
     case 'new':

@@ -43,7 +43,9 @@ type Cards struct {
 	// Missing unless an account is connected.
 	Options *CardOptions `protobuf:"bytes,7,opt,name=options,proto3,oneof" json:"options,omitempty"`
 	// The site sends email, which some options need.
-	SendsMail     *bool `protobuf:"varint,8,opt,name=sends_mail,json=sendsMail,proto3,oneof" json:"sends_mail,omitempty"`
+	SendsMail *bool `protobuf:"varint,8,opt,name=sends_mail,json=sendsMail,proto3,oneof" json:"sends_mail,omitempty"`
+	// An account is connected, and a price was set at some time.
+	Sells         *bool `protobuf:"varint,9,opt,name=sells,proto3,oneof" json:"sells,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -130,6 +132,13 @@ func (x *Cards) GetOptions() *CardOptions {
 func (x *Cards) GetSendsMail() bool {
 	if x != nil && x.SendsMail != nil {
 		return *x.SendsMail
+	}
+	return false
+}
+
+func (x *Cards) GetSells() bool {
+	if x != nil && x.Sells != nil {
+		return *x.Sells
 	}
 	return false
 }
@@ -1993,7 +2002,7 @@ var File_streamgate_api_v1_card_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_card_proto_rawDesc = "" +
 	"\n" +
-	"\x1cstreamgate/api/v1/card.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xc9\x03\n" +
+	"\x1cstreamgate/api/v1/card.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xee\x03\n" +
 	"\x05Cards\x12?\n" +
 	"\aaccount\x18\x01 \x01(\v2 .streamgate.api.v1.StripeAccountH\x00R\aaccount\x88\x01\x01\x12<\n" +
 	"\tpolled_at\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampH\x01R\bpolledAt\x88\x01\x01\x12\x1d\n" +
@@ -2003,7 +2012,8 @@ const file_streamgate_api_v1_card_proto_rawDesc = "" +
 	"\tattention\x18\x06 \x01(\x05H\x04R\tattention\x88\x01\x01\x12=\n" +
 	"\aoptions\x18\a \x01(\v2\x1e.streamgate.api.v1.CardOptionsH\x05R\aoptions\x88\x01\x01\x12\"\n" +
 	"\n" +
-	"sends_mail\x18\b \x01(\bH\x06R\tsendsMail\x88\x01\x01B\n" +
+	"sends_mail\x18\b \x01(\bH\x06R\tsendsMail\x88\x01\x01\x12\x19\n" +
+	"\x05sells\x18\t \x01(\bH\aR\x05sells\x88\x01\x01B\n" +
 	"\n" +
 	"\b_accountB\f\n" +
 	"\n" +
@@ -2015,7 +2025,8 @@ const file_streamgate_api_v1_card_proto_rawDesc = "" +
 	"_attentionB\n" +
 	"\n" +
 	"\b_optionsB\r\n" +
-	"\v_sends_mail\"\xeb\x01\n" +
+	"\v_sends_mailB\b\n" +
+	"\x06_sells\"\xeb\x01\n" +
 	"\vCardOptions\x12\x1f\n" +
 	"\vcancel_page\x18\x01 \x01(\bR\n" +
 	"cancelPage\x12'\n" +

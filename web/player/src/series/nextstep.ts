@@ -48,7 +48,7 @@ function cardLabel(visit: Visit, plan: Plan): string {
   const price = chargeText(plan);
   const isFormer = ownPass(visit)?.contract.toLowerCase() === plan.pass?.toLowerCase();
   if (plan.every && isFormer) return t('Rejoin for {price}', { price: priceText(plan) });
-  if (plan.trial_days) return t('Try it free for {n} days', { n: plan.trial_days });
+  if (plan.trial_days) return t('Start your {n}-day free trial', { n: plan.trial_days });
   if (plan.every === 'year') return t('Join for {price} a year', { price });
   if (plan.every) return t('Join for {price} a month', { price });
 

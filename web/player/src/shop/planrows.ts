@@ -89,7 +89,7 @@ function membership(plan: Plan, all: Plan[], goods: Goods | undefined): Omit<Pla
   return {
     group: 'member',
     name,
-    tag: dotted(plan.trial_days ? t('{n} days free', { n: plan.trial_days }) : '', isYearly && saving(plan, all)),
+    tag: dotted(plan.trial_days ? t('{n}-day free trial', { n: plan.trial_days }) : '', isYearly && saving(plan, all)),
     detail: dotted(reach(plan, goods), terms),
     amount: amountText(plan.price ?? ''),
     per: withTax(plan, isYearly ? t('a year') : t('a month')),
@@ -119,7 +119,7 @@ export function paymentTerms(plan: Terms): string {
 function schedule(plan: Terms): string {
   const { lasts_seconds: lasts, trial_days: n } = plan;
   const price = priceText(plan);
-  if (n) return t('Your first trial is free for {n} days. Then it is {price} until you cancel.', { n, price });
+  if (n) return t('The {n}-day free trial is for new members. Then it is {price} until you cancel.', { n, price });
   if (plan.every) return t('Renews at {price} until you cancel.', { price });
   return lasts && lasts < century
     ? t('One payment, valid for {time}.', { time: duration(lasts) })
