@@ -247,7 +247,7 @@ function Data({ customer: c, erased }: { customer: Customer; erased: () => void 
           <ConfirmButton
             label={t('Erase their data')}
             question={t(
-              'Erase the name, email address and viewing history of this customer? Their passes and links go on, and a member is still charged. This cannot be undone.',
+              'Erase the name, email address and viewing history of this customer? Their passes and links go on, and a member is still charged, but gets no reminders and cannot cancel with the form. This cannot be undone.',
             )}
             yes={t('Erase')}
             does={() => void act.run(erase).then(erased)}
