@@ -43,7 +43,7 @@ func (s *shop) recover(to model.Wallet) {
 
 func TestDiagnosisNamesTheLastRefusalThatNothingHasSolved(t *testing.T) {
 	seats := model.AccessData{Sentence: "holds token 1, but 2 viewers are watching with it already"}
-	transfer := model.AccessData{Reason: "right-lost", Transfer: &model.TokenLoss{Contract: course}}
+	burn := model.AccessData{Reason: "right-lost", Transfer: &model.TokenLoss{Contract: course, TokenID: "1", Burned: true}}
 	lapse := model.AccessData{Reason: "right-lost", Sentence: "the right ended at 2000-01-01T00:00:00Z"}
 
 	for name, c := range map[string]struct {
@@ -77,10 +77,15 @@ func TestDiagnosisNamesTheLastRefusalThatNothingHasSolved(t *testing.T) {
 		"the phone after a recovery on the laptop": {func(s *shop) {
 			s.decide(model.AccessDenied, ada, model.AccessData{})
 			s.recover(bob)
-			s.decide(model.AccessRevoked, ada, transfer)
+			s.decide(model.AccessRevoked, ada, burn)
 			s.decide(model.AccessDenied, ada, model.AccessData{})
 			s.decide(model.AccessGranted, bob, model.AccessData{})
 		}, customers.PassElsewhere, "refused:pass_elsewhere cut_off:pass_elsewhere recovered refused:no_pass"},
+		"taken back": {func(s *shop) {
+			s.promises[course][0].State = passes.Ended
+			s.mint(course, "1", model.Wallet{}, 0)
+			s.decide(model.AccessRevoked, ada, burn)
+		}, customers.PassEnded, "cut_off:ended"},
 		"another course": {func(s *shop) {
 			s.decide(model.AccessDenied, ada, model.AccessData{})
 		}, customers.NoPass, "refused:no_pass"},

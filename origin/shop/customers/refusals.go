@@ -89,7 +89,7 @@ func (c *Customer) causeOf(e model.Event, data model.AccessData) Cause {
 		return SiteNotAllowed
 	case data.Reason == "gate-changed":
 		return RuleChanged
-	case data.Transfer != nil && data.Transfer.Burned:
+	case data.Transfer != nil && data.Transfer.Burned && !c.wasMoving(*data.Transfer, e):
 		return PassEnded
 	case strings.Contains(data.Sentence, " ended at "):
 		return PassIsExpired
@@ -99,15 +99,30 @@ func (c *Customer) causeOf(e model.Event, data model.AccessData) Cause {
 	return NoPass
 }
 
+// wasMoving reports whether a burn was the first half of a move: the origin burns a pass, and mints it again.
+func (c *Customer) wasMoving(burnt model.TokenLoss, e model.Event) bool {
+	for _, h := range c.Passes {
+		if h.address == burnt.Contract && h.Token == burnt.TokenID {
+			past := h.staysUntil(e.Time)
+			return len(past) > 0 && past[len(past)-1].Wallet != e.Wallet
+		}
+	}
+	return false
+}
+
+// staysUntil returns the stays that had been asked for by some time.
+func (h *Holding) staysUntil(at time.Time) []passes.Stay {
+	if next := slices.IndexFunc(h.stays, func(s passes.Stay) bool { return s.Since.After(at) }); next >= 0 {
+		return h.stays[:next]
+	}
+	return h.stays
+}
+
 // keptPassesElsewhere reports whether a pass had left a wallet by some time, or the wallet had none while another did.
 func (c *Customer) keptPassesElsewhere(w model.Wallet, at time.Time) bool {
 	var hadOne, anotherHadOne bool
 	for _, h := range c.Passes {
-		past := h.stays
-		if next := slices.IndexFunc(past, func(s passes.Stay) bool { return s.Since.After(at) }); next >= 0 {
-			past = past[:next]
-		}
-
+		past := h.staysUntil(at)
 		switch {
 		case len(h.stays) == 0: // it was bought on the chain
 			hadOne = hadOne || h.Wallet == w
