@@ -46,7 +46,7 @@ function needsOf(checks: Check[], cards: Schemas['Cards'], pastDue: number): Nee
   if (pastDue > 0) {
     all.push({
       title: t('{n} members’ payments have failed', { n: pastDue }),
-      detail: t('Stripe tries again. Until a card works, they can watch for two more days.'),
+      detail: t('Stripe tries the card again. Their access ends two days after the time that they have paid for.'),
       action: t('See the members'),
       href: `${to('customers')}?payment=failed`,
     });
