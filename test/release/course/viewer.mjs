@@ -85,8 +85,8 @@ export class Viewer {
     const serve = async () => {
       const requests = await this.browser.run(takeRequests);
       if (!requests) {
-        await this.browser.run(queueRequests);
-        await this.browser.run(`(_, wallet) => (${install})(wallet)`, purse);
+        // One script, because the page can change between two, and would get a wallet without a queue.
+        await this.browser.run(`(_, wallet) => { (${queueRequests})(); (${install})(wallet); }`, purse);
         await this.browser.run(() => dispatchEvent(new Event('eip6963:requestProvider')));
       }
       for (const { id, method, params } of requests ?? []) {
