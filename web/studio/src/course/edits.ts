@@ -46,14 +46,17 @@ export interface Editing {
 }
 
 export function useEdits(course: string): Editing {
-  const [edits, setEdits] = useState(() => editsOf(course).get() ?? {});
-  const latest = useRef({ course, edits });
-  latest.current = { course, edits };
+  const [, draw] = useState({});
+  const latest = useRef<{ course: string; edits: Edits }>({ course: '', edits: {} });
+  if (latest.current.course !== course) {
+    // A new course has got its series, which has taken over the stored edits.
+    latest.current = { course, edits: editsOf(course).get() ?? latest.current.edits };
+  }
 
   const set = (next?: Edits): void => {
     latest.current.edits = next ?? {};
     editsOf(latest.current.course).set(next);
-    setEdits(latest.current.edits);
+    draw({});
   };
-  return { edits, edit: (more) => set({ ...latest.current.edits, ...more }), clear: () => set() };
+  return { edits: latest.current.edits, edit: (more) => set({ ...latest.current.edits, ...more }), clear: () => set() };
 }
