@@ -106,6 +106,9 @@ func (h *history) restore() {
 	h.startFrom(h.backup)
 	h.settle()
 	for _, p := range h.tokens {
+		if p.fate == fateBurnt && p.holder == nobody && h.supply > 0 { // the place of that link may have been sold again
+			h.must(h.passes.Orders.StartCancel(course, p.orderID))
+		}
 		h.allowFirstMinting(p)
 		if p.fate != fateHeld {
 			h.checkPass(p, h.stripe.Now())

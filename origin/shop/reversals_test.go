@@ -192,3 +192,17 @@ func TestFailedPartialRefundIsNotRepeatedInFull(t *testing.T) {
 		w.wantAttention(p, "")
 	})
 }
+
+func TestRefundThatFailedLongAfterTheBackupNeedsAttention(t *testing.T) {
+	simulate(t, setup{}, func(w *world) {
+		p := w.bought(w.sellForever())
+		restore := w.backUp()
+		w.do(w.stripe.Refund(w.lastPayment(p), 0))
+		w.do(w.stripe.FailRefund(w.lastPayment(p)))
+		w.skip(2 * month) // Stripe forgets its events
+
+		restore()
+		w.wait(day)
+		w.wantAttention(p, "refund_failed")
+	})
+}

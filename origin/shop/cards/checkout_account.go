@@ -2,6 +2,7 @@ package cards
 
 import (
 	"context"
+	"slices"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
@@ -57,6 +58,9 @@ func (s *Service) ownMembership(contract model.Address, to passes.Recipient) str
 			own = append(own, s.paidOrdersOf(s.passOrderOf(pass.Order))...)
 		}
 	}
+
+	// A restored database may count a pass as held that a refund has burnt.
+	own = slices.DeleteFunc(own, func(o order) bool { return o.State == Unfulfilled && o.whyWithoutPass(true) != "" })
 	return current(own, s.now()).PassOrder
 }
 

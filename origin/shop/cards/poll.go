@@ -102,8 +102,9 @@ func (s *Service) catchUp(ctx context.Context, api *stripe.Client) error {
 		if created := session.Created.UTC(); first.IsZero() || created.Before(first) {
 			first = created
 		}
-		isCurrent := o.State == Fulfilled && o.Every == "" && o.Refunded == session.Payment.Value.Charge.Value.AmountRefunded
-		if !isCurrent {
+		charge := session.Payment.Value.Charge.Value
+		hasSameRefunds := o.Refunded == charge.AmountRefunded && o.FailedRefunds == refundsOf(charge).failures
+		if isCurrent := o.State == Fulfilled && o.Every == "" && hasSameRefunds; !isCurrent {
 			triggers = append(triggers, aboutSession+session.ID)
 		}
 	})

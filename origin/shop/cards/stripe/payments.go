@@ -153,9 +153,9 @@ func (c *Client) Session(ctx context.Context, id string) (out Session, err error
 	return out, err
 }
 
-// EachCompleteSession lists the sessions that were created since a time and completed, with their charges.
+// EachCompleteSession lists the sessions that were created since a time and completed, with their charges and refunds.
 func (c *Client) EachCompleteSession(ctx context.Context, since time.Time, fn func(Session)) error {
-	query := url.Values{"status": {"complete"}, "created[gte]": {unix(since)}, "expand[]": {"data.payment_intent.latest_charge"}}
+	query := url.Values{"status": {"complete"}, "created[gte]": {unix(since)}, "expand[]": {"data.payment_intent.latest_charge.refunds"}}
 	return each(ctx, c, sessions, query, fn)
 }
 
