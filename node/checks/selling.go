@@ -121,7 +121,7 @@ func (f facts) checkCards(others []alert.Finding) alert.Finding {
 	}
 
 	atStripe := problem{h.Problem, "correct this in Stripe's dashboard. If the key is the cause, an owner connects a new one " +
-		"under Passes in the studio, or with 'streamgate cards connect'"}
+		"under Setup in the studio, or with 'streamgate cards connect'"}
 	withoutPass := problem{paystatus.Count(h.Unfulfilled, "paid order") + " without a pass", seeOrders}
 	cause, hasCause := f.causeOfPause(others)
 	hasLateOrders := h.PassFails || h.Unfulfilled > 0

@@ -136,6 +136,14 @@ func TestAnAccountIsNotLeftWhileMembersPayIt(t *testing.T) {
 	w.want(204, nil, "DELETE", "/v1/cards?force=true", "")
 }
 
+func TestValidatingAPriceStartsNoSale(t *testing.T) {
+	w := open(t, cluster{})
+	w.connect(liveKey)
+	w.wantProblem(400, "at least 50", "POST", crewPath+"/card_sales", `{"price":"12 JPY","validate_only":true}`)
+	w.want(200, nil, "POST", crewPath+"/card_sales", `{"price":"99 JPY","validate_only":true}`)
+	w.wantProblem(200, `"card_sales":[]`, "GET", crewPath+"/card_sales", "")
+}
+
 func TestAMembershipNeedsRulesThatCheckExpiry(t *testing.T) {
 	w := open(t, cluster{passVideos: []shop.PassVideo{{Title: "Sun", ChecksExpiry: true}, {Title: "Moon"}}})
 	w.connect(liveKey)

@@ -121,8 +121,18 @@ step('the page’s file and the command have the same figures', async () => {
   assert.match(command(demo, ['earnings']), new RegExp(`${month} +5 +325.50 EUR +79 EUR +0 EUR +246.50 EUR`));
 });
 
+step('a dispute needs her', async () => {
+  await atStripe({ button: 'dispute', session: await buy(sales.course) });
+  await eventually('the dispute is read', async () => sum((await earnings()).months, 'disputes') === 1);
+  await page.reload();
+  await page.getByText('1 payment was disputed lately').waitFor();
+});
+
 step('a payment leads to its customer, and a phone reaches every page', async () => {
-  await page.getByRole('link', { name: `buyer${buyers}@yard.example` }).click();
+  await page
+    .getByRole('link', { name: `buyer${buyers}@yard.example` })
+    .first()
+    .click();
   await studio.heading(`buyer${buyers}@yard.example`).waitFor();
 
   await page.setViewportSize({ width: 375, height: 667 });

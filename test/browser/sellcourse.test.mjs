@@ -170,8 +170,8 @@ step('publishing survives a failure and a reload at each step', async () => {
   await tick('Accept the promotion codes').check();
   await studio.review('sell');
 
-  // Two passes, the gate, two sales, the free lesson, the visibility, listing and publishing.
-  assert.equal((await publishThroughFailures()).length, 9);
+  // Two passes, two tests of a price, the gate, two sales, the free lesson, the visibility, listing and publishing.
+  assert.equal((await publishThroughFailures()).length, 11);
   assert.deepEqual(await prices(), { Oars: ['79 EUR'], Membership: ['9.50 EUR month'] });
   for (const pass of await ownPasses()) {
     assert.equal((await salesOf(pass)).length, 1);
@@ -189,7 +189,7 @@ step('publishing survives a failure and a reload at each step', async () => {
 step('a new price survives failures too, and keeps the options of the old one', async () => {
   await open(oars);
   await price('Monthly membership').fill('12');
-  assert.equal((await publishThroughFailures()).length, 2);
+  assert.equal((await publishThroughFailures()).length, 3);
 
   assert.deepEqual((await prices()).Membership, ['12 EUR month']);
   const [sale] = await salesOf((await ownPasses()).find((p) => p.name === 'Membership'));
@@ -201,6 +201,20 @@ step('a price that Stripe refuses leaves the old one on sale', async () => {
   await publishButton().click();
   await see('Nothing is lost.');
   assert.deepEqual((await prices()).Oars, ['79 EUR']);
+  await studio.press('Discard the changes');
+  await page.reload();
+  await see('Everything is published.');
+});
+
+step('another currency needs a yes, and changes no price unless all are possible', async () => {
+  await page.getByText('Currency, tax, codes and free days').click();
+  await page.getByLabel('Currency', { exact: true }).fill('JPY');
+  await publishButton().click();
+  await see('79 EUR to 79 JPY');
+  await studio.press('Change the currency');
+  await see('12 JPY is not possible.');
+
+  assert.deepEqual(await prices(), { Oars: ['79 EUR'], Membership: ['12 EUR month'] });
   await studio.press('Discard the changes');
   await page.reload();
   await see('Everything is published.');

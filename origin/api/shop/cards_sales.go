@@ -67,6 +67,7 @@ type cardSaleRequest struct {
 	TaxOnTop       bool   `json:"tax_on_top"`
 	TrialDays      int    `json:"trial_days"`
 	PassCodes      bool   `json:"pass_codes"`
+	ValidateOnly   bool   `json:"validate_only"`
 }
 
 // sellByCard answers POST /v1/passes/{contract}/card_sales.
@@ -90,12 +91,17 @@ func (s *Handlers) sellByCard(w http.ResponseWriter, r *http.Request, c passes.C
 		}
 	}
 
-	sale, err := s.Cards.Sell(r.Context(), c.Contract, terms)
+	sell := s.Cards.Sell
+	detail := map[string]string{"contract": c.Contract.String(), "price": price.String(), "every": in.Every}
+	if in.ValidateOnly {
+		sell, detail["validate_only"] = s.Cards.Try, "true"
+	}
+	sale, err := sell(r.Context(), c.Contract, terms)
 	if err != nil {
 		return err
 	}
 
-	rest.NoteDetail(r, map[string]string{"contract": c.Contract.String(), "price": price.String(), "every": in.Every})
+	rest.NoteDetail(r, detail)
 	if err := s.Offers.PricesChanged(); err != nil {
 		return err
 	}

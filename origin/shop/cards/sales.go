@@ -97,6 +97,16 @@ func (t Terms) check(c passes.Collection) error {
 // Sell starts a sale. If the collection has an open one with the same terms, it returns that. A single
 // payment without a validity gets the collection's.
 func (s *Service) Sell(ctx context.Context, contract model.Address, t Terms) (Sale, error) {
+	return s.sell(ctx, contract, t, s.storeSale)
+}
+
+// Try fails if Sell would, but starts no sale.
+func (s *Service) Try(ctx context.Context, contract model.Address, t Terms) (Sale, error) {
+	return s.sell(ctx, contract, t, func(Sale) error { return nil })
+}
+
+// sell calls store with s.mu held.
+func (s *Service) sell(ctx context.Context, contract model.Address, t Terms, store func(Sale) error) (Sale, error) {
 	const op = "origin/shop/cards.Sell"
 	s.changing.Lock()
 	defer s.changing.Unlock()
@@ -127,7 +137,7 @@ func (s *Service) Sell(ctx context.Context, contract model.Address, t Terms) (Sa
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return sale, s.storeSale(sale)
+	return sale, store(sale)
 }
 
 // rehearse starts a checkout that nobody sees. So the creator, and not the first buyer, learns that the price is below

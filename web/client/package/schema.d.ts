@@ -4303,6 +4303,8 @@ export interface components {
             trial_days?: number;
             /** @description The pass is one product at Stripe, to which a coupon can be limited. Implies promotion_codes. The key must write Products. */
             pass_codes?: boolean;
+            /** @description Only test the terms against the Stripe account. No sale starts, so the id and the URL of the answer may lead nowhere. */
+            validate_only?: boolean;
         };
         SetAlertsRequest: {
             /** @description Empty turns alerts off. */

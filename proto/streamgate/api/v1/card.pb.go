@@ -1421,7 +1421,9 @@ type SellByCardRequest struct {
 	// A membership begins with up to 365 free days, once for each customer. The pass must have email sign-in.
 	TrialDays int32 `protobuf:"varint,9,opt,name=trial_days,json=trialDays,proto3" json:"trial_days,omitempty"`
 	// The pass is one product at Stripe, to which a coupon can be limited. Implies promotion_codes. The key must write Products.
-	PassCodes     bool `protobuf:"varint,10,opt,name=pass_codes,json=passCodes,proto3" json:"pass_codes,omitempty"`
+	PassCodes bool `protobuf:"varint,10,opt,name=pass_codes,json=passCodes,proto3" json:"pass_codes,omitempty"`
+	// Only test the terms against the Stripe account. No sale starts, so the id and the URL of the answer may lead nowhere.
+	ValidateOnly  bool `protobuf:"varint,11,opt,name=validate_only,json=validateOnly,proto3" json:"validate_only,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1522,6 +1524,13 @@ func (x *SellByCardRequest) GetTrialDays() int32 {
 func (x *SellByCardRequest) GetPassCodes() bool {
 	if x != nil {
 		return x.PassCodes
+	}
+	return false
+}
+
+func (x *SellByCardRequest) GetValidateOnly() bool {
+	if x != nil {
+		return x.ValidateOnly
 	}
 	return false
 }
@@ -2205,7 +2214,7 @@ const file_streamgate_api_v1_card_proto_rawDesc = "" +
 	"\b_membersB\n" +
 	"\n" +
 	"\b_problemB\t\n" +
-	"\a_videos\"\xdb\x02\n" +
+	"\a_videos\"\x80\x03\n" +
 	"\x11SellByCardRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12\x1a\n" +
@@ -2222,7 +2231,8 @@ const file_streamgate_api_v1_card_proto_rawDesc = "" +
 	"trial_days\x18\t \x01(\x05R\ttrialDays\x12\x1d\n" +
 	"\n" +
 	"pass_codes\x18\n" +
-	" \x01(\bR\tpassCodes\"S\n" +
+	" \x01(\bR\tpassCodes\x12#\n" +
+	"\rvalidate_only\x18\v \x01(\bR\fvalidateOnly\"S\n" +
 	"\x12EndCardSaleRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12\x12\n" +

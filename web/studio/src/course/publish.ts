@@ -1,16 +1,18 @@
 // Publishes a course. It reads the records, and does only what they lack, so the next attempt goes on after a failure.
 import { call } from '../api';
 import { type EmptiedPass, type LossQuestion, stopRenewals } from '../customers/loss';
+import { list } from '../format';
 import { t } from '../lang';
 import { isOpenShow } from '../live/show';
 import type { Collection } from '../passes/pass';
 import type { Series, Video } from '../types';
 import { changeAll } from '../video/actions';
+import { prepared } from '../video/status';
 import type { Edits } from './edits';
 import { admits, withPasses } from './gates';
 import { type Choice, choicesOf, isChanged, type Market, ownRecipe, readMarket, sharersOf } from './plans';
 import { type Course, readCourse } from './records';
-import { endSales, ensurePass, replaceSales, setOnlyPrice } from './selling';
+import { checkPrice, endSales, ensurePass, replaceSales, setOnlyPrice } from './selling';
 
 /** Resolves with the passes whose renewals are to be stopped, or with undefined if the creator cancels. */
 export type Ask = (question: Omit<LossQuestion, 'does'>) => Promise<EmptiedPass[] | undefined>;
@@ -21,6 +23,18 @@ export const draftsOf = ({ lessons }: Course): Video[] =>
 
 export const isPublished = (course: Course): boolean =>
   !!course.series.gate && course.lessons.length > draftsOf(course).length;
+
+/** Says which lessons buyers do not see yet; empty if they see all. */
+export function unreadyText({ lessons }: Course): string {
+  const failed = lessons.filter((v) => v.state === 'failed').length;
+  const preparing = lessons.filter((v) => !prepared(v)).length - failed;
+  return [
+    failed > 0 && t('{n} lessons cannot be shown: remove them, and add other files.', { n: failed }),
+    preparing > 0 && t('{n} lessons appear as soon as they are ready.', { n: preparing }),
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
 
 export const isOnHomePage = ({ series, lessons }: Course): boolean =>
   series.visibility === 'public' && lessons.some((v) => v.listed);
@@ -42,6 +56,7 @@ export async function publishCourse(id: string, edits: Edits, ask: Ask): Promise
   const choices = choicesOf(series, market, edits);
   const left = leftMembership(series, market, choices);
   const started = choices.filter((c) => c.isOn && isChanged(c));
+  if (!(await confirmCurrency(started, ask))) return false;
 
   const recipes = started.filter((c) => c.kind !== 'other').map((c) => c.recipe);
   if (left) recipes.push(ownRecipe(series)); // so that the gate is never empty
@@ -49,6 +64,12 @@ export async function publishCourse(id: string, edits: Edits, ask: Ask): Promise
   const passes = await Promise.all([...distinct.values()].map((recipe) => ensurePass(market, recipe)));
   const passOf = (c: Choice): Collection | undefined =>
     c.kind === 'other' ? c.pass : passes.find((pass) => pass.symbol === c.recipe.symbol);
+
+  // One refused price must not leave the others changed.
+  for (const choice of started) {
+    const pass = passOf(choice);
+    if (pass && choice.terms) await checkPrice(pass, choice.terms);
+  }
 
   const toStop = await setGate(await readCourse(id), passes, left, edits, ask);
   if (!toStop) return false;
@@ -66,6 +87,17 @@ export async function publishCourse(id: string, edits: Edits, ask: Ask): Promise
   await publishLessons(await readCourse(id), edits);
   await stopRenewals(toStop);
   return true;
+}
+
+/** Another currency keeps the amounts, so 99 EUR would become 99 JPY. */
+async function confirmCurrency(started: Choice[], ask: Ask): Promise<boolean> {
+  const changes = started.flatMap(({ sales: [was], terms, currency }) =>
+    was && terms && !was.price.endsWith(currency) ? t('{old} to {price}', { old: was.price, price: terms.price }) : [],
+  );
+  if (changes.length === 0) return true;
+
+  const question = t('Amounts are not converted. Change {changes}?', { changes: list(changes) });
+  return !!(await ask({ question, yes: t('Change the currency') }));
 }
 
 /** Asks first if somebody may lose a lesson. */

@@ -5,10 +5,9 @@ import { pageOf } from '../passes/pass';
 import { to } from '../route';
 import { Copy, Ring } from '../ui/bits';
 import { running, useUploads } from '../upload/uploads';
-import { prepared } from '../video/status';
 import type { Editor } from './editor';
 import { Cover } from './preview';
-import { isOnHomePage, isPublished } from './publish';
+import { isOnHomePage, isPublished, unreadyText } from './publish';
 
 function headingOf(editor: Editor): string {
   const { title } = editor.series;
@@ -29,7 +28,6 @@ export function Published(editor: Editor): JSX.Element {
   const { series, lessons, choices } = editor;
   const offered = choices.filter((c) => c.isOffered);
   const pass = offered[0]?.pass;
-  const preparing = lessons.filter((v) => !prepared(v)).length;
   const isUploading = useUploads().some(running);
 
   return (
@@ -38,7 +36,7 @@ export function Published(editor: Editor): JSX.Element {
       <div>
         <h1 dir="auto">{headingOf(editor)}</h1>
         <p class="soft up1" role="status">
-          {whereText(editor)} {preparing > 0 && t('{n} lessons appear as soon as they are ready.', { n: preparing })}{' '}
+          {whereText(editor)} {unreadyText(editor)}{' '}
           {isUploading && t('Keep this tab open until the uploads have finished.')}
         </p>
       </div>

@@ -2,18 +2,18 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { ConfirmLoss, type LossQuestion } from '../customers/loss';
+import { sentence } from '../errors';
 import { list } from '../format';
 import { t } from '../lang';
 import { go, to } from '../route';
 import { saveBeforePublishing } from '../saving/unsaved';
 import { Fault, Ring } from '../ui/bits';
 import { useAct } from '../use';
-import { prepared } from '../video/status';
 import { newCourse } from './create';
 import { untitled } from './details';
 import type { Editor } from './editor';
 import { isChanged } from './plans';
-import { type Ask, draftsOf, isOnHomePage, isPublished, publishCourse } from './publish';
+import { type Ask, draftsOf, isOnHomePage, isPublished, publishCourse, unreadyText } from './publish';
 import { Step, Tick } from './step';
 import { NeedsStripe } from './stripe';
 import { Visibility } from './visibility';
@@ -23,16 +23,21 @@ function stillNeeded({ series, lessons, choices, market }: Editor): string[] {
   const isUnpriced = ticked.some((c) => !c.terms) || (ticked.length === 0 && !series.gate);
   return [
     series.title === untitled() && t('a title'),
-    lessons.length === 0 && t('a lesson'),
+    lessons.every((v) => v.state === 'failed') && t('a lesson'),
     isUnpriced && (ticked.length > 1 ? t('a price for each ticked plan') : t('a price')),
     ticked.length > 0 && !market.cards.account && 'Stripe',
   ].filter((need) => need !== false);
 }
 
-function stripeText({ market: { cards } }: Editor): string {
+function stripeText({ market: { cards }, choices }: Editor): string {
   if (!cards.account) return t('Selling by card needs Stripe.');
-  if (!cards.account.live) return t('Stripe is connected with a test key: no real money is paid.');
-  return t('Stripe is connected. Payments go to your own account.');
+  if (cards.problem) return sentence(cards.problem);
+
+  // Connecting Stripe can change the currency, after the amounts were typed.
+  const currencies = [...new Set(choices.filter((c) => c.isOn).map((c) => c.currency))];
+  const inWhat = currencies.length > 0 ? t('Prices are in {currency}.', { currency: list(currencies) }) : '';
+  if (!cards.account.live) return `${t('Stripe is connected with a test key: no real money is paid.')} ${inWhat}`;
+  return `${t('Stripe is connected. Payments go to your own account.')} ${inWhat}`;
 }
 
 export function Publishing(editor: Editor): JSX.Element {
@@ -83,8 +88,7 @@ export function Publishing(editor: Editor): JSX.Element {
   };
 
   const needed = stillNeeded(editor);
-  const preparing = lessons.filter((v) => !prepared(v)).length;
-  let note = preparing > 0 ? t('{n} lessons appear as soon as they are ready.', { n: preparing }) : '';
+  let note = unreadyText(editor);
   if (isLive && !hasChanges && !note) note = t('Everything is published.');
   const canPublish = needed.length === 0 && (hasChanges || !!act.error) && !act.busy;
   const label = isLive ? t('Publish the changes') : t('Publish');
@@ -128,7 +132,11 @@ export function Publishing(editor: Editor): JSX.Element {
         </button>
       </div>
       <Fault error={act.error} />
-      {!!act.error && <p class="note">{t('Nothing is lost. Publish again to continue where it stopped.')}</p>}
+      {!!act.error && (
+        <p class="note">
+          {t('Nothing is lost. The steps that succeeded are live, and publishing again continues with the others.')}
+        </p>
+      )}
       {series.id !== newCourse && <Visibility {...editor} />}
     </Step>
   );

@@ -1,7 +1,7 @@
 // Makes passes and sets their prices. Every step can be repeated, also by two tabs at once, and doubles nothing.
 import { century } from '../../../player/src/pass/ending';
 import { call, Problem } from '../api';
-import { sentence } from '../errors';
+import { sentence, words } from '../errors';
 import { t } from '../lang';
 import { type Collection, type Pass, secondsPerDay } from '../passes/pass';
 import { type CardSale, readPasses, readSales, type Shop } from './records';
@@ -78,6 +78,16 @@ export const hasPeriod = (sale: CardSale, { every, lasts_seconds }: Period): boo
 
 export async function endSales(sales: CardSale[]): Promise<void> {
   for (const sale of sales) await call('POST', `/v1/passes/${sale.contract}/card_sales/${sale.id}:end`);
+}
+
+/** Fails if the origin or Stripe would refuse a price, and names it. */
+export async function checkPrice(pass: Collection, terms: Terms): Promise<void> {
+  await call('POST', `/v1/passes/${pass.contract}/card_sales`, { ...terms, validate_only: true }).catch(
+    (e: unknown) => {
+      const isAboutPrice = e instanceof Problem && e.status === 400;
+      throw isAboutPrice ? new Error(`${t('{price} is not possible.', { price: terms.price })} ${words(e)}`) : e;
+    },
+  );
 }
 
 /**

@@ -29,7 +29,7 @@ function needOf({ name, summary, detail, state }: Check): Need {
   };
 }
 
-function needsOf(checks: Check[], cards: Schemas['Cards'], pastDue: number): Need[] {
+function needsOf(checks: Check[], cards: Schemas['Cards'], pastDue: number, disputes: number): Need[] {
   const { attention = 0 } = cards;
   const isAboutOrders = (c: Check): boolean => c.name === 'cards' && attention > 0 && !cards.problem;
   const all = checks.filter((c) => (c.state === 'failing' || c.state === 'warning') && !isAboutOrders(c)).map(needOf);
@@ -40,6 +40,15 @@ function needsOf(checks: Check[], cards: Schemas['Cards'], pastDue: number): Nee
       detail: t('Each says what has happened, and what you can do.'),
       action: t('See the orders'),
       href: to('passes'),
+      isUrgent: true,
+    });
+  }
+  if (disputes > 0) {
+    all.push({
+      title: t('{n} payments were disputed lately', { n: disputes }),
+      detail: t('Unless you answer in Stripe’s dashboard before its deadline, the money is lost.'),
+      action: t('Open Stripe'),
+      href: 'https://dashboard.stripe.com/disputes',
       isUrgent: true,
     });
   }
@@ -54,10 +63,22 @@ function needsOf(checks: Check[], cards: Schemas['Cards'], pastDue: number): Nee
   return all.sort((a, b) => Number(!a.isUrgent) - Number(!b.isUrgent));
 }
 
+/** Banks allow at most so long for the answer to a dispute, in ms. */
+const answerTime = 21 * 86_400_000;
+
+function useRecentDisputes(): number {
+  const path = '/v1/card_orders?state=disputed&page_size=200&fields=entries';
+  const orders = useLoad<Schemas['ListCardOrdersResponse']>(path, 60_000).data?.card_orders ?? [];
+  const entries = orders.flatMap((order) => order.entries ?? []);
+  return entries.filter((e) => e.kind === 'dispute' && Date.now() - Date.parse(e.time) < answerTime).length;
+}
+
 export function Needs({ cards, pastDue }: { cards: Schemas['Cards']; pastDue: number }): JSX.Element | null {
   const checks = useLoad<Schemas['SiteChecks']>('/v1/checks', 60_000);
+  const disputes = useRecentDisputes();
   if (!checks.data && !checks.error) return null;
-  const all = needsOf(checks.data?.checks ?? [], cards, pastDue);
+
+  const all = needsOf(checks.data?.checks ?? [], cards, pastDue, disputes);
   if (all.length === 0 && checks.error) return null;
 
   return (

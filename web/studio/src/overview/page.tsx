@@ -77,7 +77,8 @@ function SellButton({ isMain }: { isMain: boolean }): JSX.Element | null {
 function Heading({ of: { months, month, test } }: { of: Earnings }): JSX.Element {
   const home = useLoad<{ home_url?: string }>('/v1/site?fields=home_url').data?.home_url;
   const earned = totalsOf(months.filter((m) => m.month === month)).map((amount) => moneyText(amount));
-  const values = { amount: list(earned), month: monthName(month) };
+  // A word joiner keeps a minus sign on the line of its amount.
+  const values = { amount: list(earned).replaceAll('−', '−\u2060'), month: monthName(month) };
 
   return (
     <div class="head earned">

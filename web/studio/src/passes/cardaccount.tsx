@@ -71,7 +71,9 @@ export function CardAccount({ cards, changed, reload }: Props & { reload: () => 
           <ConfirmButton
             class="plain flush"
             label={t('Disconnect Stripe')}
-            question={t('End the sales by card of all passes? Later refunds and disputes will not take passes back.')}
+            question={t(
+              'End the sales by card of all passes? Later refunds and disputes will not take passes back. This is refused while members pay real money.',
+            )}
             yes={t('Disconnect')}
             does={() => void act.run(() => call('DELETE', '/v1/cards')).then(changed)}
           />

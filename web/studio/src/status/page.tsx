@@ -21,7 +21,7 @@ type Check = Schemas['SiteCheck'];
 const retried = ['cards', 'mail', 'backups'];
 
 /** The checks of what owners enter on the page Setup. */
-const inSetup = ['chain', 'paying_account', 'mail', 'backups'];
+const inSetup = ['chain', 'paying_account', 'cards', 'mail', 'backups'];
 
 function titleOf({ name }: Check): string {
   const all: Record<string, string> = {
