@@ -1,0 +1,1 @@
+export{t as SetupPage}from"./page-DZ4w9qHP.js";

@@ -1,1 +1,0 @@
-export{t as CustomerPage}from"./page-Dwn6V0Xe.js";

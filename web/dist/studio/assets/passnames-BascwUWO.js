@@ -1,1 +1,0 @@
-import{U as e,it as t,ot as n}from"./frame-1cebtG1m.js";function r(r){let i=new Map(r.filter(e=>!e.pass_name).map(e=>[`${e.chain} ${e.contract}`,e])),a=n([...i.values()]);return n=>n.pass_name??t(a.find(t=>t&&t.chain===n.chain&&e(t.address,n.contract)),n.contract)}export{r as t};

@@ -1,1 +1,0 @@
-import{bn as e}from"./frame-1cebtG1m.js";var t=t=>/^[a-z]+ /.test(t)?e(t):t;export{t};
