@@ -41,7 +41,7 @@ export function totalsOf(months: Month[]): string[] {
   });
 }
 
-/** The month that is `n` before another: 2026-11 is 2 before 2027-01. */
+/** Goes back by `n` months. */
 export function monthBefore(month: string, n: number): string {
   const first = new Date(`${month}-01T00:00:00Z`);
   first.setUTCMonth(first.getUTCMonth() - n);
