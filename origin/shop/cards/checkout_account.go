@@ -59,8 +59,8 @@ func (s *Service) ownMembership(contract model.Address, to passes.Recipient) str
 		}
 	}
 
-	// A restored database may count a pass as held that a refund has burnt.
-	own = slices.DeleteFunc(own, func(o order) bool { return o.State == Unfulfilled && o.whyWithoutPass(true) != "" })
+	// A restored database may count a pass as held that was burnt for a refund which has then failed.
+	own = slices.DeleteFunc(own, func(o order) bool { return o.State == Unfulfilled && o.attention() == entitlement.RefundFailed })
 	return current(own, s.now()).PassOrder
 }
 
