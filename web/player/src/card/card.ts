@@ -134,6 +134,9 @@ export class Card {
     else if (cutOff) shown = cutOffActions(this.parts, this.buyAgain.isPossible());
     const isOffered = shown.some((c) => /^(offer|get-pass|free-pass|another-pass)/.test(c.action));
     const { title, text } = textOf(p, { audience, at: this.at, passkey, email, isOffered, ...(needs && { needs }) });
+    // Only the facts say whether people sign in with a wallet.
+    if (p.phase === 'signed-out' && !this.parts.about.facts) return { title, text: '', choices: shown };
+
     const missing = refused && p.refusal ? missingText(offerAfter(this.parts, p.refusal)) : '';
     return { title, text: together(text, missing), choices: shown };
   }
