@@ -78,6 +78,15 @@ step('a stranger gets from the home page to the picture, and reads no word about
   await strangerBuys(buyer, Inbox.at(demo, 'ida@yard.example'), { home, title, locked: 'Steaming the ribs', count: 3 });
 });
 
+step('a locked lesson whose facts are late asks for no wallet meanwhile', async () => {
+  const stranger = await newDevice();
+  const { page } = stranger;
+  await page.route(new RegExp(`/v1/videos/${third}(\\?.*)?$`), () => undefined);
+  await page.goto(`${home}/watch/${third}`, { waitUntil: 'commit' });
+  await page.getByRole('heading', { name: 'Sign in to watch' }).waitFor();
+  await stranger.readsNoWallet();
+});
+
 step('the creator’s text stays text, and only its addresses are links', async () => {
   const { page } = await newDevice({ viewport: { width: 1280, height: 800 }, colorScheme: 'dark' });
   await page.goto(coursePage);
