@@ -151,7 +151,14 @@ func TestTrialNeedsAMembershipAndEmailAccounts(t *testing.T) {
 }
 
 func TestMembersGetOneNoticeAYearAcrossRestarts(t *testing.T) {
-	simulate(t, setup{poll: 6 * time.Hour}, func(w *world) {
+	const poll = 10 * time.Minute
+	simulate(t, setup{poll: poll}, func(w *world) {
+		days := func(n int) { // of which the origin runs for two polls each
+			for range n {
+				w.skip(day - 2*poll)
+				w.wait(2 * poll)
+			}
+		}
 		monthly, leaver := w.member(ida), w.member("uwe@yard.example")
 		yearly := w.boughtAs("bo@yard.example", cards.NewCheckout{Sale: w.sell("year")})
 		want := func(n int) {
@@ -159,28 +166,28 @@ func TestMembersGetOneNoticeAYearAcrossRestarts(t *testing.T) {
 			w.wantNews(monthly, mail.YearlyNotice, n)
 			w.wantNews(yearly, mail.YearlyNotice, n)
 		}
-		w.days(334)
+		days(334)
 		w.ask(cards.Request{Email: "uwe@yard.example"})
 		want(0)
 
-		w.days(3)
+		days(3)
 		want(1)
 		for range 12 {
 			w.stop()
 			w.start()
-			w.days(30)
+			days(30)
 		}
 		want(1)
 
 		w.stop() // the origin is down when the next is due
-		w.days(10)
+		days(10)
 		w.start()
-		w.days(1)
+		days(1)
 		want(2)
 		w.wantNews(leaver, mail.YearlyNotice, 0)
 
 		w.must(w.setOptions(func(o *cards.Options) { o.YearlyNotice = false }))
-		w.days(400)
+		days(400)
 		want(2)
 	})
 }
