@@ -42,7 +42,8 @@ independent origins, run it against each of them.`,
 					return kit.PrintJSON(d.Out, done)
 				}
 				fmt.Fprintln(d.Err, "Allow lists keep the wallet until you edit their gates, and running sessions until they end.")
-				fmt.Fprintln(d.Err, "A member who pays by card is still charged, gets no reminders, and cannot use the form to cancel. Run 'streamgate cards stop-renewing'.")
+				fmt.Fprintln(d.Err, "A member who pays by card is still charged, gets no reminders, and cannot use the form to cancel. "+
+					"Run 'streamgate cards stop-renewing'.")
 				_, err = fmt.Fprintf(d.Out, "events deleted: %d, audit lines changed: %d, links ended: %d\n", done.Events, done.AuditLines, done.ViewerLinks)
 				return err
 			})

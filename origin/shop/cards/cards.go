@@ -151,7 +151,10 @@ func Open(cfg Config) (*Service, error) {
 		busy: map[string]chan struct{}{}, holds: map[string]hold{}, stops: map[string]bool{}, histories: map[string]history{}}
 	s.askers.Window, s.repeats.Window = time.Hour, quota.Day
 	s.requested, s.requests = due.NewSignal(), map[string]Request{}
-	s.byTrial, s.declarations, s.noticedAt = index{}, map[string]declaration{}, map[string]time.Time{}
+	s.byTrial = index{}
+	s.declarations = map[string]declaration{}
+	s.noticedAt = map[string]time.Time{}
+
 	s.noteCaughtUp = sync.OnceFunc(func() { close(s.caughtUp) })
 	s.settler = due.New(due.Config[string]{Tasks: s.triggerTasks, Width: atOnce, Retry: due.Backoff{Min: minPause, Max: maxPause}})
 	s.reconciler = due.New(due.Config[string]{Tasks: s.orderTasks, Width: atOnce, Retry: due.Backoff{Min: minPause, Max: time.Minute}})

@@ -38,7 +38,9 @@ func (s *Service) confirmation(o order) mail.Payment {
 	}
 
 	a, _ := s.connected() // without an account there is no portal
-	out.Every, out.Price, out.TaxOnTop = o.Every, o.Price.String(), o.TaxOnTop
+	out.Every = o.Every
+	out.Price = o.Price.String()
+	out.TaxOnTop = o.TaxOnTop
 	out.PortalURL = a.PortalURL
 	out.IsTrial = o.Subscription.Status == entitlement.Trialing
 	if !o.Subscription.IsEnding {

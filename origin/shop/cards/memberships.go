@@ -134,7 +134,9 @@ func (s *Service) membershipOf(o order) *model.Membership {
 
 	a, _ := s.connected() // without an account there is no portal
 	m := o.Subscription.Standing(s.now())
-	m.Price, m.Every, m.TaxOnTop = o.Price.String(), o.Every, o.TaxOnTop
+	m.Price = o.Price.String()
+	m.Every = o.Every
+	m.TaxOnTop = o.TaxOnTop
 	m.PortalURL, m.InvoiceURL = a.PortalURL, o.Subscription.InvoiceURL
 
 	isStopped := m.State == model.MembershipEnding || m.State == model.MembershipEnded

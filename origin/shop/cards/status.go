@@ -61,8 +61,11 @@ func (s *Service) Status() Status {
 	}
 
 	shown := s.account.Account
-	out.Account, out.Options, out.SendsMail = &shown, &options, sendsMail
+	out.Account = &shown
+	out.Options = &options
+	out.SendsMail = sendsMail
 	out.Sells = s.hasSold()
+
 	problems := s.listProblems()
 	if lacksTerms {
 		problems = append(problems, whileWithoutTerms)

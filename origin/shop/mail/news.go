@@ -61,6 +61,7 @@ func (o *Outbox) writeNews(l *letter, p passes.Purchase, news News) (obsolete st
 		l.writeCancelled(p.PassName, news, cancelPage)
 	case Withdrawn:
 		l.writeWithdrawn(p.PassName, news, m != nil, withdrawalPage)
+
 	case Undone:
 		l.subject = l.say("The request was taken back: {pass}", "{pass}", p.PassName)
 		l.add("On {time}, the request to end your order of “{pass}” was taken back.", "{time}", at, "{pass}", p.PassName)
@@ -70,6 +71,7 @@ func (o *Outbox) writeNews(l *letter, p passes.Purchase, news News) (obsolete st
 	case Refunded:
 		l.subject = l.say("We have refunded your payment: {pass}", "{pass}", p.PassName)
 		l.add("We have refunded your payment for “{pass}” to your card. Your bank may take ten days to show it.", "{pass}", p.PassName)
+
 	case ConfirmCancellation:
 		l.subject = l.say("Confirm your cancellation: {pass}", "{pass}", p.PassName)
 		l.writeUnconfirmed(p.PassName, at, cancelPage)
@@ -81,6 +83,7 @@ func (o *Outbox) writeNews(l *letter, p passes.Purchase, news News) (obsolete st
 		l.add("We received your request on {time}, but found no running membership or purchase that fits it. "+
 			"Nothing has changed. If you have paid with another address, try that one, or contact us.", "{time}", at)
 		return ""
+
 	case TrialEnds:
 		l.subject = l.say("Your free trial ends soon: {pass}", "{pass}", p.PassName)
 		l.add("Your free trial of “{pass}” ends soon.", "{pass}", p.PassName)

@@ -31,7 +31,9 @@ func overview(ctx context.Context, o options) (err error) {
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
 
-	o.videos, o.events, o.plays = 200, 1_000, 1_000
+	o.videos = 200
+	o.events = 1_000
+	o.plays = 1_000
 	stored := filepath.Join(dir, "origin-1")
 	if err := errors.Join(seed(ctx, stored, o), putOrders(stored, o.payments)); err != nil {
 		return err
