@@ -20,6 +20,12 @@ func (c *Catalog) GatesOf(pass model.TokenRef) (gates []model.Gate, areAll bool)
 	return gates, len(gates) == len(all)
 }
 
+// Includes reports whether a pass opens all the videos of another, which must have some.
+func (c *Catalog) Includes(bundle, part model.TokenRef) bool {
+	gates, areAll := c.GatesOf(part)
+	return areAll && len(gates) > 0 && plans.Goods{Pass: bundle, Expires: true}.OpensAll(gates)
+}
+
 // Alternatives returns the plans of a pass, and those of others that open all of its videos, such as a bundle. The gate
 // is that of one of the videos. Both are zero if it has none.
 func (c *Catalog) Alternatives(pass model.TokenRef) (model.Offer, model.Gate) {

@@ -1,6 +1,7 @@
 package shop_test
 
 import (
+	"bytes"
 	"context"
 	"crypto/rand"
 	"maps"
@@ -191,9 +192,15 @@ func (*chain) DeployMinter(context.Context, model.Address, model.PaymentLog) err
 }
 
 func (*chain) BlockTime() time.Duration                                                { return blockTime }
-func (*chain) PassCode(string, string, model.PassProfile) []byte                       { return nil }
-func (*chain) AddressOf(model.Hash, []byte) model.Address                              { return course }
+func (*chain) PassCode(name, _ string, _ model.PassProfile) []byte                     { return []byte(name) }
 func (*chain) DeployImplementation(context.Context, model.PaymentLog) error            { return nil }
 func (*chain) DeployClone(context.Context, model.Hash, []byte, model.PaymentLog) error { return nil }
 func (*chain) FactoryCode() []byte                                                     { return nil }
 func (*chain) Deploy(context.Context, model.Hash, []byte, model.PaymentLog) error      { return nil }
+
+func (*chain) AddressOf(_ model.Hash, code []byte) model.Address {
+	if bytes.Contains(code, []byte("Bundle")) {
+		return bundle
+	}
+	return course
+}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/streamgate/streamgate/node/demo/fakestripe"
 	"github.com/streamgate/streamgate/origin/shop/cards"
+	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
 func TestTwoPasskeysWithOneAddressAreFlaggedUntilEitherIsRefunded(t *testing.T) {
@@ -54,6 +55,54 @@ func TestBuyingAgainOnAnotherPasskeyAfterTheEndIsNoDuplicate(t *testing.T) {
 		w.boughtAs(ida, cards.NewCheckout{Sale: sale, To: newPasskey()})
 		w.skip(25 * day)
 		w.wantAttention(w.boughtAs(ida, cards.NewCheckout{Sale: sale, To: newPasskey()}), "")
+	})
+}
+
+// sellBundle sells a second pass, which opens all videos of the first and does not expire.
+func (w *world) sellBundle() string {
+	_, err := w.passes.Collections.Create(passes.NewCollection{Name: "Bundle"})
+	w.must(err)
+	w.wait(2 * blockTime)
+
+	sale, err := w.cards.Sell(w.t.Context(), bundle, cards.Terms{Price: cards.Money{Amount: 1900, Currency: "EUR"}})
+	w.must(err)
+	return sale.ID
+}
+
+func TestACourseAndItsBundleFromTwoBrowsersAreFlaggedUntilEitherIsRefunded(t *testing.T) {
+	for paidFirst := range 2 {
+		for refunded := range 2 {
+			test := func(w *world) {
+				sales := []string{w.sell(""), w.sellBundle()}
+				first := w.boughtAs(ida, cards.NewCheckout{Sale: sales[paidFirst]})
+				second := w.boughtAs(ida, cards.NewCheckout{Sale: sales[1-paidFirst]})
+				w.wait(time.Minute)
+
+				w.wantAttention(first, "")
+				w.wantAttention(second, "duplicate")
+				if got := w.orderOf(second).DuplicateOf; got != first.id {
+					w.t.Errorf("the original is %q, want %s", got, first.id)
+				}
+
+				w.act(w.cards.Refund, []purchase{first, second}[refunded])
+				w.wait(time.Minute)
+				w.wantAttention(second, "")
+			}
+			t.Run(fmt.Sprint("first ", paidFirst, ", refund ", refunded), func(t *testing.T) { simulate(t, setup{}, test) })
+		}
+	}
+}
+
+func TestDaysLaterOnlyACourseAfterItsBundleIsFlagged(t *testing.T) {
+	simulate(t, setup{}, func(w *world) {
+		part, whole := w.sell(""), w.sellBundle()
+		w.boughtAs(ida, cards.NewCheckout{Sale: part})
+		w.boughtAs("owner@yard.example", cards.NewCheckout{Sale: whole})
+		w.skip(3 * day)
+
+		w.wantAttention(w.boughtAs(ida, cards.NewCheckout{Sale: whole}), "")
+		w.wantAttention(w.boughtAs("owner@yard.example", cards.NewCheckout{Sale: part}), "duplicate")
+		w.wantAttention(w.boughtAs("stranger@yard.example", cards.NewCheckout{Sale: part}), "")
 	})
 }
 

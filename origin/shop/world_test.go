@@ -39,7 +39,7 @@ const (
 	month = 31*day + 2*time.Hour
 )
 
-var course = model.Address{0xc0}
+var course, bundle = model.Address{0xc0}, model.Address{0xb0}
 
 // setup describes a world. The zero value has no limits, and polls Stripe once a day.
 type setup struct {
@@ -138,7 +138,7 @@ func (w *world) start() {
 	w.cards, err = cards.Open(cards.Config{Store: w.cardRows, Passes: w.passes, Secrets: secrets, Key: []byte("key"),
 		APIURL: "http://localhost", Transport: transport(w.callStripe), PublicURL: "https://localhost", PollInterval: cmp.Or(w.poll, day),
 		IsTestChain: func(model.ChainID) bool { return true }, Tell: w.record, Log: zap.NewNop(), WhyPaused: w.whyPaused,
-		Mail: &w.outbox, TermsURL: w.termsURL})
+		Mail: &w.outbox, TermsURL: w.termsURL, Includes: func(whole, _ model.TokenRef) bool { return whole.Contract == bundle }})
 	w.must(err)
 
 	w.chain.start()

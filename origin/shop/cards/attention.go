@@ -66,7 +66,7 @@ func (o order) advice() string {
 	case entitlement.Duplicate:
 		if o.DuplicateOf == "" {
 			return "order " + o.SameAddressAs + " has the same email address, and pays for the same time on another passkey, wallet or " +
-				"account: ask the customer, because one may be a gift, and refund the one that they do not want"
+				"account, or for the same videos with another pass: ask the customer, because one may be a gift, and refund the one that they do not want"
 		}
 		return "order " + o.DuplicateOf + " pays for the same time: refund the one that the customer does not want, and the other goes on"
 	case entitlement.PaidOnChain:

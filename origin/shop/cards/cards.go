@@ -37,7 +37,7 @@ type Sealer interface {
 	Open(sealed []byte, about string) ([]byte, error)
 }
 
-// Config configures a Service. All fields but Transport, PublicURL, Mail, TermsURL, TokensOf and WhyPaused are required.
+// Config configures a Service. All fields but Transport, PublicURL, Mail, TermsURL, TokensOf, Includes and WhyPaused are required.
 type Config struct {
 	Store        Store
 	Passes       *passes.Service
@@ -54,6 +54,8 @@ type Config struct {
 	Log          *zap.Logger
 	// TokensOf asks a watcher for the ids of a wallet's tokens.
 	TokensOf func(context.Context, model.TokenRef, model.Wallet) ([]string, error)
+	// Includes reports whether a pass opens all the videos of another, as a bundle does.
+	Includes func(bundle, part model.TokenRef) bool
 	// WhyPaused says why the passes of a chain cannot be delivered or used now, and is empty if they can.
 	WhyPaused func(model.ChainID) string
 }

@@ -93,13 +93,22 @@ func (s Holders) In(contract model.Address, w model.Wallet) (out []Holding) {
 const maxOfBuyer = 20
 
 // OfBuyer returns the newest passes and unused links whose orders have an email address, except cancelled ones.
-func (s Holders) OfBuyer(contract model.Address, email string) (out []Holding) {
+func (s Holders) OfBuyer(contract model.Address, email string) []Holding {
+	return s.ofBuyer(email, func(c model.Address) bool { return c == contract })
+}
+
+// OfBuyerExcept is OfBuyer for all collections but one.
+func (s Holders) OfBuyerExcept(contract model.Address, email string) []Holding {
+	return s.ofBuyer(email, func(c model.Address) bool { return c != contract })
+}
+
+func (s Holders) ofBuyer(email string, counts func(contract model.Address) bool) (out []Holding) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 
 	for _, l := range slices.Backward(Buyers(s).ordersOfBuyer(buyerKey(email))) {
 		c := l.collection
-		if c.Contract == contract && len(out) < maxOfBuyer && !c.isCancelled(l.order) {
+		if counts(c.Contract) && len(out) < maxOfBuyer && !c.isCancelled(l.order) {
 			out = append(out, c.holdingOf(l.order))
 		}
 	}

@@ -27,8 +27,8 @@ const (
 	ChargedAfterCancelling Attention = "charged_after_cancelling"
 )
 
-// sameMoment is how far apart two checkouts can begin if both are open at once.
-const sameMoment = 32 * time.Minute
+// SameMoment is how far apart two checkouts can begin if both are open at once.
+const SameMoment = 32 * time.Minute
 
 func (h holder) attentionOf(f Facts, isDuplicate bool) (out []Attention) {
 	add := func(kind Attention, applies bool) {
@@ -103,7 +103,7 @@ func (h holder) duplicates(f, other Facts) bool {
 	}
 
 	overlap := other.end(h.now).Sub(f.PaidAt)
-	wereOpenTogether := f.PaidAt.Sub(other.PaidAt) < sameMoment
+	wereOpenTogether := f.PaidAt.Sub(other.PaidAt) < SameMoment
 	return overlap > LastWeek || wereOpenTogether
 }
 
