@@ -5,8 +5,8 @@ import "time"
 // evictEvery is how often a crowded edge looks for idle sessions.
 const evictEvery = 10 * time.Second
 
-// Crowded reports whether more than half of the sessions, or of the closings, that this edge can keep
-// in memory are in use. From then on the limits by client address apply.
+// Crowded reports whether more than half of the sessions that this edge can keep in memory are in use, or
+// most of its room for closings. From then on the limits by client address apply.
 func (s *Service) Crowded() bool { return s.isHalfFull() || s.ports.Closings.Crowded() }
 
 func (s *Service) isHalfFull() bool { return s.index.size() > s.cfg.MaxPerEdge/2 }

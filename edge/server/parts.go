@@ -131,8 +131,8 @@ type Sessions interface {
 	// if the session belongs to another wallet.
 	CloseAs(id model.SessionID, v model.Viewer) error
 	CloseTicket(id model.SessionID, t model.Ticket) error
-	// Crowded reports whether this edge has more than half of the sessions, or remembers more than
-	// half of the closings, that it has room for.
+	// Crowded reports whether this edge has more than half of the sessions, or remembers most of
+	// the closings, that it has room for.
 	Crowded() bool
 	// Waiting returns how many viewers wait for the start of a video.
 	Waiting() int

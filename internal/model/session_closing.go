@@ -4,6 +4,8 @@ import (
 	"crypto/rand"
 	"crypto/sha256"
 	"encoding/base32"
+	"encoding/binary"
+	"fmt"
 	"strings"
 	"time"
 )
@@ -70,13 +72,53 @@ type ClosingCursor struct {
 	Generation uint64 `json:"generation"` // of the origin's database
 	Seq        uint64 `json:"seq"`        // newest known entry of its feed
 	From       string `json:"from"`       // where the list continues; empty at its end
+	// Last is the id of the last closing in that entry. By it, an origin that has restarted or taken over sees whether
+	// it has the same history. Origins of earlier releases do not tell.
+	Last string `json:"last,omitempty"`
 }
 
 // ClosingPage is a page of an origin's closings. An empty page is the last one.
 type ClosingPage struct {
 	Closings []Closing     `json:"closings"`
 	Next     ClosingCursor `json:"next"`
+	// Listed continues the list, on a page whose Closings are news.
+	Listed PackedClosings `json:"listed,omitempty"`
 	// LoginSeconds is how long after signing in a viewer can get keys from the origin. Origins of
 	// earlier releases do not tell.
 	LoginSeconds int64 `json:"login_seconds,omitempty"`
+}
+
+// PackedClosings is a long list of closings in a quarter of the bytes of their JSON. Each has the length of its id, the
+// id, its end in Unix seconds as 4 bytes and, for a login, the wallet.
+type PackedClosings []byte
+
+// Append adds a closing whose id has at most 255 bytes. Its end is rounded up to a second.
+func (p PackedClosings) Append(c Closing) PackedClosings {
+	p = append(p, byte(len(c.ID)))
+	p = append(p, c.ID...)
+	p = binary.BigEndian.AppendUint32(p, uint32(c.Until.Add(time.Second-1).Unix()))
+	if c.IsLogin() {
+		p = append(p, c.Wallet[:]...)
+	}
+	return p
+}
+
+// Each calls f with each closing. Those of sessions have no wallet.
+func (p PackedClosings) Each(f func(Closing)) error {
+	for len(p) > 0 {
+		idEnd := 1 + int(p[0])
+		size := idEnd + 4
+		if p[0] == loginLength {
+			size += len(Wallet{})
+		}
+		if len(p) < size {
+			return fmt.Errorf("the last closing has %d of %d bytes", len(p), size)
+		}
+
+		c := Closing{ID: string(p[1:idEnd]), Until: time.Unix(int64(binary.BigEndian.Uint32(p[idEnd:])), 0)}
+		copy(c.Wallet[:], p[idEnd+4:size])
+		f(c)
+		p = p[size:]
+	}
+	return nil
 }

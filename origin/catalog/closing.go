@@ -14,8 +14,6 @@ const (
 	// closingFeedKeep is how many entries the feed of closings keeps, each with up to
 	// model.MaxClosings. An edge that is further behind reads the whole list.
 	closingFeedKeep = 10_000
-	// closingsPerRead is how many entries of that feed are read at once.
-	closingsPerRead = 16
 	// maxClosingLife is the longest time that a closing is kept: a login and a session after it.
 	maxClosingLife = maxVoucherLife
 	// signedOutFor is how long keys are refused for a login that was signed out, because a compromised edge may
@@ -103,81 +101,4 @@ func (c *Catalog) Ended(sessions []model.SessionID, logins []model.LoginID) (map
 		return nil
 	})
 	return closed, signedOut, fault.Wrap("origin/catalog.Ended", err)
-}
-
-// Closings returns the closings after a cursor. If the feed no longer has that position, it starts with the full list of
-// active closings.
-func (c *Catalog) Closings(ctx context.Context, after model.ClosingCursor) (model.ClosingPage, error) {
-	const op = "origin/catalog.Closings"
-	if err := alive(ctx, op); err != nil {
-		return model.ClosingPage{}, err
-	}
-	if after.Generation != c.closings.Generation() || after.Seq > c.closings.Last() {
-		// Closings added while the list is read follow from the feed.
-		return c.listClosings(c.LastClosing())
-	}
-	if after.From != "" {
-		return c.listClosings(after)
-	}
-	// A page takes as many entries as fit, so that a distant edge keeps up with a busy cluster.
-	page := model.ClosingPage{Next: after}
-	for {
-		entries, err := c.closings.Read(page.Next.Seq, closingsPerRead)
-		if err != nil || len(entries) == 0 {
-			return page, fault.Wrap(op, err)
-		}
-		if entries[0].Seq != page.Next.Seq+1 { // trimmed
-			return c.listClosings(c.LastClosing())
-		}
-		for _, e := range entries {
-			var closings []model.Closing
-			if err := json.Unmarshal(e.Payload, &closings); err != nil {
-				return model.ClosingPage{}, fault.As(op, fault.Corrupt, err)
-			}
-			if len(page.Closings) > 0 && len(page.Closings)+len(closings) > model.MaxClosings {
-				return page, nil
-			}
-			page.Closings, page.Next.Seq = append(page.Closings, closings...), e.Seq
-		}
-	}
-}
-
-// LastClosing returns the cursor of an edge that has read all closings.
-func (c *Catalog) LastClosing() model.ClosingCursor {
-	return model.ClosingCursor{Generation: c.closings.Generation(), Seq: c.closings.Last()}
-}
-
-// listClosings returns a page of all active closings, sorted by id.
-func (c *Catalog) listClosings(at model.ClosingCursor) (model.ClosingPage, error) {
-	const op = "origin/catalog.listClosings"
-	page := model.ClosingPage{Next: at}
-	page.Next.From = ""
-	err := c.closed.Scan(nil, []byte(at.From), func(key, value []byte) (bool, error) {
-		if len(page.Closings) == model.MaxClosings {
-			page.Next.From = string(key)
-			return false, nil
-		}
-		var cl model.Closing
-		if err := json.Unmarshal(value, &cl); err != nil {
-			return false, fault.As(op, fault.Corrupt, err)
-		}
-		page.Closings = append(page.Closings, cl)
-		return true, nil
-	})
-	return page, fault.Wrap(op, err)
-}
-
-// AwaitClosings returns when there is something to read after the cursor, the time is up or ctx ends.
-func (c *Catalog) AwaitClosings(ctx context.Context, after model.ClosingCursor, within time.Duration) {
-	changed := c.closings.Changed()
-	if after.Generation != c.closings.Generation() || after.From != "" || after.Seq != c.closings.Last() {
-		return
-	}
-	t := time.NewTimer(within)
-	defer t.Stop()
-	select {
-	case <-changed:
-	case <-t.C:
-	case <-ctx.Done():
-	}
 }

@@ -1,6 +1,7 @@
 package catalog_test
 
 import (
+	"errors"
 	"fmt"
 	"sync"
 	"testing"
@@ -111,6 +112,7 @@ func TestAPageHoldsAsManyClosingsAsFit(t *testing.T) {
 		}
 		at = page.Next
 	}
+	at.Last = ""
 	if at != c.LastClosing() {
 		t.Errorf("cursor %+v after the last page, want %+v", at, c.LastClosing())
 	}
@@ -148,7 +150,7 @@ func TestOnlyEdgesThatAreFarBehindReadClosingsFromTheDatabase(t *testing.T) {
 	check := func(behind int) {
 		t.Helper()
 		seen, at := readClosings(t, c, cursors[entries-behind])
-		if oldest := closingsOf(entries-behind, entries)[0].ID; len(seen) != behind || !seen[oldest] || at != c.LastClosing() {
+		if oldest := closingsOf(entries-behind, entries)[0].ID; len(seen) != behind || !seen[oldest] || at.Seq != c.LastClosing().Seq {
 			t.Errorf("%d entries behind: read %d closings up to %+v, want all from %s", behind, len(seen), at, oldest)
 		}
 	}
@@ -158,4 +160,64 @@ func TestOnlyEdgesThatAreFarBehindReadClosingsFromTheDatabase(t *testing.T) {
 	}
 	check(inMemory)
 	check(1)
+}
+
+func TestACursorOutlastsANewGenerationOnlyWithTheSameHistory(t *testing.T) {
+	db := database(t, t.TempDir())
+	c, other := over(t, catalog.Config{}, db), open(t, catalog.Config{})
+	for i := range 3 {
+		err := errors.Join(c.KeepClosings(t.Context(), closingsOf(i, i+1)), other.KeepClosings(t.Context(), closingsOf(10+i, 11+i)))
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	_, at := readClosings(t, c, model.ClosingCursor{})
+
+	if err := catalog.ResetFeeds(db); err != nil {
+		t.Fatal(err)
+	}
+	c = over(t, catalog.Config{}, db) // a standby takes over
+	if seen, next := readClosings(t, c, at); len(seen) != 0 || next.Generation != c.LastClosing().Generation {
+		t.Errorf("with the same history: %d closings again, cursor %+v", len(seen), next)
+	}
+
+	at.Generation = other.LastClosing().Generation // a restored database has reused the numbers
+	if seen, _ := readClosings(t, other, at); len(seen) != 3 {
+		t.Errorf("with another history: %d closings, want all 3", len(seen))
+	}
+}
+
+func TestLongListHasEveryClosingAndTheNews(t *testing.T) {
+	c := open(t, catalog.Config{})
+	const total = 30_000
+	for i := 0; i < total; i += model.MaxClosings {
+		if err := c.KeepClosings(t.Context(), closingsOf(i, i+model.MaxClosings)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	page, err := c.Closings(t.Context(), model.ClosingCursor{})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	// The list has passed this id already.
+	signOut := model.Closing{ID: "0123456789", Wallet: model.Wallet{2}, Until: time.Now().Add(time.Hour)}
+	if err := c.KeepClosings(t.Context(), []model.Closing{signOut}); err != nil {
+		t.Fatal(err)
+	}
+
+	seen, pages := map[string]bool{}, 0
+	add := func(cl model.Closing) { seen[cl.ID] = true }
+	for ; err == nil && pages < 10; pages++ {
+		for _, cl := range page.Closings {
+			add(cl)
+		}
+		if err := page.Listed.Each(add); err != nil || page.Next.From == "" {
+			break
+		}
+		page, err = c.LongList(t.Context(), page.Next)
+	}
+	if err != nil || len(seen) != total+1 || !seen[signOut.ID] || pages != 2 {
+		t.Errorf("%d closings in %d long pages, the sign-out: %t; error %v", len(seen), pages, seen[signOut.ID], err)
+	}
 }

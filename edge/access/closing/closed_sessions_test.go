@@ -83,6 +83,36 @@ func TestAwaitDoesNotWaitForAnOriginOfTheFirstRelease(t *testing.T) {
 	}
 }
 
+// login is the id of a login.
+const login = "0123456789"
+
+func TestSignOutOvertakesAFullQueueOfClosedSessions(t *testing.T) {
+	o := newOrigin()
+	b, err := closing.New(o, o, newDisk(t), zap.NewNop())
+	if err != nil {
+		t.Fatal(err)
+	}
+	b.Serve(ignore{})
+	for i := range closing.MaxPending + 1 {
+		b.Note(session(strconv.Itoa(i)))
+	}
+	if b.Has(strconv.Itoa(closing.MaxPending)) {
+		t.Fatal("the queue is not full")
+	}
+	b.Note(session(login))
+
+	ctx, cancel := context.WithCancel(t.Context())
+	var run sync.WaitGroup
+	run.Go(func() { _ = b.Run(ctx) })
+	defer run.Wait()
+	defer cancel()
+
+	page, err := o.Closings(t.Context(), model.Node{}, model.ClosingCursor{Generation: 1})
+	if err != nil || page.Closings[0].ID != login {
+		t.Errorf("the origin first got %q, want the sign-out; error %v", page.Closings[0].ID, err)
+	}
+}
+
 // ignore ignores which sessions have ended.
 type ignore struct{}
 
@@ -144,6 +174,10 @@ func TestRegistryHasALimitAndReportsWhenItIsHalfFull(t *testing.T) {
 	learn(100)
 	if !b.Has("199") || b.Has("200") {
 		t.Error("the limit for closings by other edges is not twice as high")
+	}
+
+	if err := b.Close(session(login)); err != nil || !b.Has(login) {
+		t.Errorf("a sign-out beside a full list of sessions: %v", err)
 	}
 }
 

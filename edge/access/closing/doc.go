@@ -8,6 +8,9 @@
 // has read the list of every origin in the cluster, Await delays viewers whose ticket comes from
 // another edge.
 //
+// Sign-outs have their own room in memory and in the queue, and are sent first. When an origin restarts or takes over a
+// shared database, the registry continues where it was, if the origin confirms that position.
+//
 // A sign-out that no origin accepts is also passed on to every other edge, which sends it to an origin if it can.
 //
 // Origins of the first release have no list. The registry asks them again after an upgrade.

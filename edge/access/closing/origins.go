@@ -10,7 +10,6 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
 const (
@@ -22,7 +21,6 @@ const (
 	// listTimeout is how long viewers with a ticket wait for the list of an origin that is in the
 	// cluster but does not respond. After that, the edge continues without the list.
 	listTimeout = 10 * time.Second
-	sendTimeout = 5 * time.Second
 	// readInterval is the least time between two requests that return a few closings. Without it, every viewer who
 	// leaves would cost the origin a request from every edge. Together with a round trip, it must stay below the delay
 	// with which origins report their position (actors/ledger), or a crash would leave edges behind.
@@ -103,18 +101,25 @@ type reader struct {
 // follow reads an origin's closings until ctx ends.
 func (b *Registry) follow(ctx context.Context, origin model.Node) {
 	log := b.log.With(zap.String("peer", string(origin.Name)))
-	var cursor model.ClosingCursor
+	cursor := b.placeAt(origin)
 	begun, pauses := time.Now(), backoffFrom(firstPause)
 	for ctx.Err() == nil {
 		asked := time.Now()
 		page, err := b.origins.Closings(ctx, origin, cursor)
+		if err == nil {
+			err = b.learnPage(page)
+		}
+
 		switch {
 		case ctx.Err() != nil:
 			return
+		case err == nil && cursor.Last != "" && page.Next.Last == "": // an older release, which has not checked the cursor
+			cursor = model.ClosingCursor{}
+			continue
 		case err == nil:
-			b.learn(page.Closings)
 			b.setLoginTTL(origin.Name, time.Duration(page.LoginSeconds)*time.Second)
 			if cursor = page.Next; cursor.From == "" { // end of the list; new closings follow
+				b.keepPlace(origin, cursor)
 				b.markRead(origin.Name)
 				b.progress(origin.Name, cursor)
 			}
@@ -123,6 +128,8 @@ func (b *Registry) follow(ctx context.Context, origin model.Node) {
 				pause(ctx, readInterval-time.Since(asked))
 			}
 			continue
+		case fault.KindOf(err) == fault.NotFound && cursor.From != "": // an older release has taken over during the list
+			cursor = model.ClosingCursor{}
 		case fault.KindOf(err) == fault.NotFound: // an origin of the first release
 			b.markRead(origin.Name)
 			pauses = backoffFrom(upgradePause)
@@ -131,6 +138,40 @@ func (b *Registry) follow(ctx context.Context, origin model.Node) {
 		}
 		pause(ctx, pauses.NextBackOff())
 	}
+}
+
+func (b *Registry) learnPage(page model.ClosingPage) error {
+	for _, c := range page.Closings {
+		b.learn(c)
+	}
+	return page.Listed.Each(b.learn)
+}
+
+// place is how far the closings of an origin were read.
+type place struct {
+	origin model.Node
+	cursor model.ClosingCursor
+}
+
+func (b *Registry) keepPlace(origin model.Node, at model.ClosingCursor) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.places[origin.Name] = place{origin, at}
+}
+
+// placeAt returns where to continue at an origin that has restarted, or has taken over a shared database. Otherwise all
+// edges would read its whole list at once.
+func (b *Registry) placeAt(origin model.Node) (furthest model.ClosingCursor) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+
+	for name, p := range b.places {
+		isSameFeed := name == origin.Name || origin.SharesDatabase(p.origin)
+		if isSameFeed && p.cursor.Last != "" && p.cursor.Seq > furthest.Seq {
+			furthest = p.cursor
+		}
+	}
+	return furthest
 }
 
 // pause waits for d, or until ctx ends.
@@ -186,88 +227,5 @@ func (b *Registry) Await(ctx context.Context) error {
 		case <-ctx.Done():
 			return fault.New("edge/access/closing.Await", fault.Unavailable, "waiting for the closed sessions of origin %q", missing)
 		}
-	}
-}
-
-// send sends pending closings to the origins, in batches, until ctx ends.
-func (b *Registry) send(ctx context.Context) {
-	pauses, most := backoffFrom(firstPause), model.MaxClosings
-	for {
-		b.mu.Lock()
-		batch := b.pending[:min(len(b.pending), most)]
-		b.mu.Unlock()
-		if len(batch) == 0 {
-			select {
-			case <-b.wake:
-				continue
-			case <-ctx.Done():
-				return
-			}
-		}
-		err := b.sendBatch(ctx, batch)
-		if err != nil && fault.KindOf(err) == fault.Invalid {
-			if len(batch) > 1 {
-				most = 1 // finds the invalid one, so that the others are not rejected with it
-				continue
-			}
-			b.log.Error("origins rejected a closed session: it is closed on this edge only", zap.String("session", batch[0].ID), zap.Error(err))
-			b.removePending(batch)
-			most = model.MaxClosings
-			continue
-		}
-		b.mu.Lock()
-		first := err != nil && !b.offline
-		b.offline = err != nil
-		b.mu.Unlock()
-		if err == nil {
-			pauses = backoffFrom(firstPause)
-			continue
-		}
-		if first && ctx.Err() == nil {
-			b.log.Warn("no origin accepts closed sessions: retrying", zap.Int("sessions", len(batch)), zap.Error(err))
-		}
-		if fault.KindOf(err) == fault.NotFound { // origins of the first release
-			pauses = backoffFrom(maxPause)
-		}
-		select {
-		case <-time.After(pauses.NextBackOff()):
-		case <-ctx.Done():
-			return
-		}
-	}
-}
-
-// sendBatch sends the oldest pending closings.
-func (b *Registry) sendBatch(ctx context.Context, batch []*pending) error {
-	ctx, cancel := context.WithTimeout(ctx, sendTimeout)
-	defer cancel()
-	err := b.origins.KeepClosings(ctx, closingsOf(batch))
-	if err == nil {
-		b.removePending(batch)
-	}
-	return err
-}
-
-// removePending removes the oldest pending closings.
-func (b *Registry) removePending(batch []*pending) {
-	b.mu.Lock()
-	b.pending = b.pending[len(batch):]
-	if len(b.pending) == 0 {
-		b.pending = nil // frees the array, which may be large
-	}
-	b.mu.Unlock()
-	for _, p := range batch {
-		close(p.accepted)
-	}
-	// If this fails, they are sent again after a restart, which does no harm.
-	if err := b.db.Update(func(t *kv.Txn) error {
-		for _, p := range batch {
-			if err := t.Delete(b.stored, []byte(p.ID)); err != nil {
-				return err
-			}
-		}
-		return nil
-	}); err != nil {
-		b.log.Warn("closed sessions were sent, but not removed from disk", zap.Error(err))
 	}
 }

@@ -102,3 +102,54 @@ func TestCallsToAnOriginEndWhenItLeaves(t *testing.T) {
 	await("end o1/2")
 	run.Wait()
 }
+
+// restartingOrigin reports the cursor of each process's first request.
+type restartingOrigin struct {
+	*changingOrigins
+	first chan model.ClosingCursor
+}
+
+func (o restartingOrigin) Closings(ctx context.Context, n model.Node, at model.ClosingCursor) (model.ClosingPage, error) {
+	if at.Seq != n.Incarnation {
+		o.first <- at
+		return model.ClosingPage{Next: model.ClosingCursor{Generation: 1, Seq: n.Incarnation, Last: "last"}}, nil
+	}
+
+	o.calls <- "waits"
+	<-ctx.Done()
+	return model.ClosingPage{}, ctx.Err()
+}
+
+func TestOnlyAnotherDatabaseIsReadFromItsBeginning(t *testing.T) {
+	cluster := &changingOrigins{fakeOrigin: newOrigin(), changed: make(chan struct{}), calls: make(chan string, 1)}
+	o := restartingOrigin{cluster, make(chan model.ClosingCursor, 1)}
+	b, err := closing.New(o, o, newDisk(t), zap.NewNop())
+	if err != nil {
+		t.Fatal(err)
+	}
+	b.Serve(ignore{})
+
+	ctx, cancel := context.WithCancel(t.Context())
+	var run sync.WaitGroup
+	run.Go(func() { _ = b.Run(ctx) })
+	defer run.Wait()
+	defer cancel()
+
+	shared := model.Database{ID: 7}
+	for _, step := range []struct {
+		name   string
+		origin model.Node
+		after  uint64
+	}{
+		{"the first", model.Node{Name: "o1", Incarnation: 1, Database: shared}, 0},
+		{"a restart", model.Node{Name: "o1", Incarnation: 2, Database: shared}, 1},
+		{"a standby", model.Node{Name: "o2", Incarnation: 3, Database: shared}, 2},
+		{"an independent origin", model.Node{Name: "o3", Incarnation: 4}, 0},
+	} {
+		o.set(step.origin)
+		if at := <-o.first; at.Seq != step.after {
+			t.Errorf("%s is read after %d, want %d", step.name, at.Seq, step.after)
+		}
+		<-o.calls
+	}
+}

@@ -22,7 +22,7 @@ const (
 func (b *Registry) Pending(id string) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	return slices.ContainsFunc(b.pending, func(p *pending) bool { return p.ID == id })
+	return b.pending[id] != nil
 }
 
 // Adopt ends logins for an edge that reaches no origin, and sends them to one. That edge has them on disk.
@@ -92,8 +92,8 @@ func (b *Registry) Relay(ctx context.Context, edges Edges) error {
 func (b *Registry) overdue() (out []*pending) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	for _, p := range b.pending {
-		if p.own && p.IsLogin() && time.Since(p.since) >= relayAfter {
+	for _, p := range b.signOuts.queue {
+		if p.own && time.Since(p.since) >= relayAfter {
 			out = append(out, p)
 		}
 	}

@@ -15,7 +15,7 @@ import (
 )
 
 // maxClosingBytes limits a page of closings as JSON.
-const maxClosingBytes = 1 << 20
+const maxClosingBytes = 4 << 20
 
 // KeepClosings sends closings to every origin, and succeeds once one has them on disk. It fails
 // with NotFound if all origins are of the first release, which has no closings, and with Invalid
@@ -62,7 +62,15 @@ func (c *Client) KeepClosings(ctx context.Context, closings []model.Closing) err
 // release.
 func (c *Client) Closings(ctx context.Context, origin model.Node, after model.ClosingCursor) (page model.ClosingPage, err error) {
 	q := url.Values{"generation": {strconv.FormatUint(after.Generation, 10)}, "seq": {strconv.FormatUint(after.Seq, 10)}, "from": {after.From}}
-	err = c.ask(ctx, origin, http.MethodGet, "/closings?"+q.Encode(), nil, func(body io.Reader) error {
+	path := "/closings?"
+	if after.Last != "" {
+		q.Set("last", after.Last)
+	}
+	if after.Last != "" && after.From != "" { // long pages, which must not delay leases
+		path = "/facts/closings?"
+	}
+
+	err = c.ask(ctx, origin, http.MethodGet, path+q.Encode(), nil, func(body io.Reader) error {
 		return json.NewDecoder(io.LimitReader(body, maxClosingBytes)).Decode(&page)
 	})
 	return page, fault.Wrap("edge/content/upstream.Closings", err)

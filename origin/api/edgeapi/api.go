@@ -65,6 +65,7 @@ type Closings interface {
 	KeepClosings(ctx context.Context, closings []model.Closing) error
 	Ended(sessions []model.SessionID, logins []model.LoginID) (map[model.SessionID]bool, map[model.LoginID]bool, error)
 	Closings(ctx context.Context, after model.ClosingCursor) (model.ClosingPage, error)
+	LongList(ctx context.Context, at model.ClosingCursor) (model.ClosingPage, error)
 	AwaitClosings(ctx context.Context, after model.ClosingCursor, within time.Duration)
 }
 
@@ -193,6 +194,7 @@ func (s *Server) routes() []rest.Route {
 		{Pattern: "GET /vouchers/{voucher}", Handle: s.edgesOnly(s.getVoucher)},
 		{Pattern: "POST /closings", Handle: s.edgesOnly(s.postClosings)},
 		{Pattern: "GET /closings", Handle: s.edgesOnly(s.getClosings), Stream: true, Quiet: true},
+		{Pattern: "GET /facts/closings", Handle: s.edgesOnly(s.getLongList)},
 		{Pattern: "POST /events", Handle: s.edgesOnly(s.postEvents)},
 		{Pattern: "GET /claims/{video}", Handle: s.edgesOnly(s.claimsPaid)},
 		{Pattern: "POST /claims/{video}", Handle: s.edgesOnly(s.claim)},

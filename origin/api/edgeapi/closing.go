@@ -34,24 +34,50 @@ func (s *Server) postClosings(w http.ResponseWriter, r *http.Request) error {
 	return nil
 }
 
-// getClosings answers GET /closings?generation=&seq=&from= with the closings after this cursor. If there are
+// getClosings answers GET /closings?generation=&seq=&from=&last= with the closings after this cursor. If there are
 // none yet, it waits for closingWait.
 func (s *Server) getClosings(w http.ResponseWriter, r *http.Request) error {
-	const op = "origin/api/edgeapi.getClosings"
-	q := r.URL.Query()
-	after := model.ClosingCursor{From: q.Get("from")}
-	for name, to := range map[string]*uint64{"generation": &after.Generation, "seq": &after.Seq} {
-		n, err := strconv.ParseUint(q.Get(name), 10, 64)
-		if err != nil {
-			return fault.At(op, fault.Invalid, name, "%.40q is not a number", q.Get(name))
-		}
-		*to = n
+	after, err := closingCursorOf(r)
+	if err != nil {
+		return err
 	}
+
 	s.Closings.AwaitClosings(r.Context(), after, closingWait)
 	page, err := s.Closings.Closings(r.Context(), after)
 	if err != nil {
 		return err
 	}
+	return s.sendClosings(w, page)
+}
+
+// getLongList answers GET /facts/closings, with the same query, for an edge that is in the middle of the list.
+func (s *Server) getLongList(w http.ResponseWriter, r *http.Request) error {
+	at, err := closingCursorOf(r)
+	if err != nil {
+		return err
+	}
+
+	page, err := s.Closings.LongList(r.Context(), at)
+	if err != nil {
+		return err
+	}
+	return s.sendClosings(w, page)
+}
+
+func (s *Server) sendClosings(w http.ResponseWriter, page model.ClosingPage) error {
 	page.LoginSeconds = int64(s.cfg.LoginTTL.Seconds())
 	return rest.Send(w, http.StatusOK, page)
+}
+
+func closingCursorOf(r *http.Request) (model.ClosingCursor, error) {
+	q := r.URL.Query()
+	at := model.ClosingCursor{From: q.Get("from"), Last: q.Get("last")}
+	for name, to := range map[string]*uint64{"generation": &at.Generation, "seq": &at.Seq} {
+		n, err := strconv.ParseUint(q.Get(name), 10, 64)
+		if err != nil {
+			return at, fault.At("origin/api/edgeapi.closingCursorOf", fault.Invalid, name, "%.40q is not a number", q.Get(name))
+		}
+		*to = n
+	}
+	return at, nil
 }
