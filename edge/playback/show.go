@@ -11,6 +11,7 @@ import (
 
 	"github.com/streamgate/streamgate/edge/content/cache"
 	"github.com/streamgate/streamgate/edge/content/live"
+	"github.com/streamgate/streamgate/edge/content/upstream"
 	"github.com/streamgate/streamgate/edge/reply"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/media/hls"
@@ -213,7 +214,7 @@ func (a *answer) toSource() bool {
 	return true
 }
 
-// sendPart sends a part from memory, or as it arrives from the origin.
+// sendPart sends a part from memory, or as it arrives from the relay or the origin.
 func (a *answer) sendPart(p *hls.Part) (outcome string, err error) {
 	if a.r.Method == http.MethodGet && !a.grant.Video.IsPreview() {
 		a.Audience.Watched(a.grant.Video, model.DeviceOf(a.r.UserAgent()), p.Duration)
@@ -237,7 +238,11 @@ func (a *answer) sendPart(p *hls.Part) (outcome string, err error) {
 // openBlob opens a blob of the requested video. Those of a running show have a cache of their own.
 func (a *answer) openBlob(ctx context.Context, o object, b *model.Blob) (cache.Object, cache.Outcome, error) {
 	if o.kind == partObject || (a.show != nil && a.show.Manifest.Live) {
-		return a.ShowBlobs.Open(ctx, *b)
+		at := upstream.InShow{Show: a.show.Manifest.Video}
+		if o.kind == partObject {
+			at.IsPart, at.Rendition, at.Part = true, a.show.Index(o.rendition), o.number
+		}
+		return a.ShowBlobs.Open(live.At(ctx, at), *b)
 	}
 	return a.open(ctx, a.grant.Video, o, b)
 }

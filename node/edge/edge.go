@@ -111,7 +111,7 @@ func build(b *node.Base, headless func(server.Parts)) (node.Parts, error) {
 	if err != nil {
 		return r.parts, err
 	}
-	if err := r.serveEdges(segments, closings); err != nil {
+	if err := r.serveEdges(segments, shows, closings); err != nil {
 		return r.parts, err
 	}
 	gateway, err := b.Gateway(model.EdgeRole, segments.Public())
@@ -163,12 +163,13 @@ func (r *role) openCache(metrics *cache.Metrics) (*cache.Cache, error) {
 // buildShows builds the follower of running shows, and the cache of their segments.
 func (r *role) buildShows(metrics *cache.Metrics) (*live.Shows, *cache.Cache, error) {
 	const maxBytes = 256 << 20 // minutes of a show; viewers who go back further cause another fetch
-	blobs, err := cache.New(cache.Config{MemoryBytes: min(r.Conf.Edge.MemoryBytes, maxBytes), Queue: r.fetches},
-		upstream.OriginsOnly{Client: r.upstream}, r.Log, metrics)
+	shows := live.New(r.upstream, r.Log)
+	blobs, err := cache.New(cache.Config{MemoryBytes: min(r.Conf.Edge.MemoryBytes, maxBytes), Queue: r.fetches}, shows, r.Log, metrics)
 	if err != nil {
 		return nil, nil, err
 	}
-	shows := live.New(r.upstream, blobs, r.Log)
+
+	shows.KeepIn(blobs)
 	r.parts.AddService("cache of shows", blobs.Run)
 	r.parts.AddService("shows", shows.Run)
 	return shows, blobs, nil

@@ -32,6 +32,7 @@ func (r *role) connect() (err error) {
 	r.contact = contact{r.origins, r.Conf.Edge.OriginGrace}
 
 	cfg := upstream.Config{Origin: r.Certs.ClientOf(model.OriginRole), Edge: r.Certs.ClientOf(model.EdgeRole), Silent: r.contact.Silent, Log: r.Log}
+	cfg.IsOrigin = r.Conf.Has(model.OriginRole)
 	// Origins that stand by have no videos of their own.
 	cfg.Removed = func(n model.Node) bool { return r.Trust.Excludes(n) || r.standsBy(n.PeerURL) }
 	cfg.Left = func() (last time.Time) {
@@ -119,9 +120,9 @@ func (r *role) renewConnections(ctx context.Context) error {
 	}
 }
 
-// serveEdges serves cached segments to other edges, and helps them through an outage of the
+// serveEdges serves cached segments and shows to other edges, and helps them through an outage of the
 // origins. On a node that is also an origin, the origin's server answers them.
-func (r *role) serveEdges(segments *cache.Cache, closings *closing.Registry) error {
+func (r *role) serveEdges(segments *cache.Cache, shows peer.Shows, closings *closing.Registry) error {
 	others := closing.Edges{Tell: r.upstream.PassClosings, List: func() []model.Node {
 		all := slices.Clone(r.Members.View().With(model.EdgeRole))
 		return slices.DeleteFunc(all, func(n model.Node) bool { return n.Name == r.Conf.Node.Name })
@@ -143,7 +144,7 @@ func (r *role) serveEdges(segments *cache.Cache, closings *closing.Registry) err
 		UseCode:  r.standalone.UseCode,
 		Leased:   r.leased,
 	}
-	s, err := peer.New(peer.Config{Listener: ln, TLS: r.Certs.MemberServer(), Blobs: segments, Outage: outage,
+	s, err := peer.New(peer.Config{Listener: ln, TLS: r.Certs.MemberServer(), Blobs: segments, Shows: shows, Outage: outage,
 		Metrics: peer.NewMetrics(r.Metrics), Log: r.Log})
 	if err != nil {
 		return err

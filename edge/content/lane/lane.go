@@ -35,10 +35,9 @@ const (
 	// maxNodes limits the addresses that a lane remembers. The connections of others close when they are idle.
 	maxNodes = 1024
 	idleTime = 90 * time.Second
-	// A silent connection gets a ping after pingAfter, or relayPingAfter, and is closed after deadAfter.
-	pingAfter      = 5 * time.Second
-	relayPingAfter = time.Second
-	deadAfter      = 8 * time.Second
+	// A silent connection gets a ping after pingAfter, or Config.RelayPing, and is closed after deadAfter.
+	pingAfter = 5 * time.Second
+	deadAfter = 8 * time.Second
 	// frameBytes is HTTP/2's minimum. Responses take turns by frames, and only whole frames can be read.
 	frameBytes = 16 << 10
 	// transferBytes tells the packets of a transfer from pings and short answers, which delay nothing.
@@ -51,8 +50,9 @@ type Config struct {
 	TLS         *tls.Config   // cloned
 	DialTimeout time.Duration // for TCP, and again for TLS
 	Compress    bool          // accept gzip
-	// Relay says that the nodes pass on what they fetch, perhaps slowly. One that answers pings is not silent.
-	Relay bool
+	// RelayPing is set if the nodes pass on what they fetch, perhaps slowly. They get a ping after that much silence, and
+	// one that answers it is not silent.
+	RelayPing time.Duration
 }
 
 // Lane is safe for concurrent use.
@@ -185,8 +185,8 @@ func (l *Lane) noteAdvice(n *node, advice string) {
 // addConnection does not dial yet. The caller holds l.mu.
 func (l *Lane) addConnection(n *node) {
 	ping, leastBytes := pingAfter, transferBytes
-	if l.cfg.Relay {
-		ping, leastBytes = relayPingAfter, 1
+	if l.cfg.RelayPing > 0 {
+		ping, leastBytes = l.cfg.RelayPing, 1
 	}
 
 	dial := func(ctx context.Context, network, addr string) (net.Conn, error) {

@@ -135,7 +135,11 @@ func TestRequestEndsOnlyWhenItsNodeFallsSilent(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
-				n := startNode(t, Config{Relay: c.relay}, "false")
+				var cfg Config
+				if c.relay {
+					cfg.RelayPing = time.Second
+				}
+				n := startNode(t, cfg, "false")
 				go n.get(c.beside)
 				synctest.Wait()
 				if c.freezes > 0 {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/edge/content/cache"
+	"github.com/streamgate/streamgate/edge/content/upstream"
 	"github.com/streamgate/streamgate/internal/media/hls"
 	"github.com/streamgate/streamgate/internal/model"
 )
@@ -52,10 +53,11 @@ func (s *Shows) fetchAhead(f *follower) {
 		return
 	}
 
-	for _, blob := range f.demand.take(head) {
-		ctx, cancel := context.WithCancel(context.Background())
+	for _, part := range f.demand.take(head) {
+		at := upstream.InShow{Show: f.id, IsPart: true, Rendition: part.rendition, Part: part.ID}
+		ctx, cancel := context.WithCancel(At(context.Background(), at))
 		time.AfterFunc(aheadTime, cancel)
-		_, _, _ = s.blobs.Open(cache.Prefetching(ctx), blob) // the viewer's own request reports errors
+		_, _, _ = s.blobs.Open(cache.Prefetching(ctx), *part.Blob) // the viewer's own request reports errors
 	}
 }
 
@@ -70,8 +72,13 @@ func (d *demand) add(r, part int) {
 	d.wanted[r] = idRange{after: max(old.after, part), last: max(old.last, part+partsAhead)}
 }
 
-// take returns the blobs of the wanted parts that exist, each only once.
-func (d *demand) take(head *hls.Head) (blobs []model.Blob) {
+type wantedPart struct {
+	*hls.Part
+	rendition int
+}
+
+// take returns the wanted parts that exist and have blobs, each only once.
+func (d *demand) take(head *hls.Head) (out []wantedPart) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 
@@ -79,10 +86,10 @@ func (d *demand) take(head *hls.Head) (blobs []model.Blob) {
 		for _, p := range parts {
 			ids := d.wanted[r]
 			if p.Blob != nil && p.ID > ids.after && p.ID <= ids.last {
-				blobs = append(blobs, *p.Blob)
+				out = append(out, wantedPart{p, r})
 				d.wanted[r] = idRange{after: p.ID, last: ids.last}
 			}
 		}
 	}
-	return blobs
+	return out
 }

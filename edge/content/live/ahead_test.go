@@ -19,11 +19,14 @@ import (
 
 // origin has the stream of one show, and records which blobs are fetched.
 type origin struct {
+	live.Upstream
 	stream  io.ReadCloser
 	fetched []string
 }
 
-func (o *origin) FollowShow(context.Context, model.VideoID) (io.ReadCloser, error) {
+func (o *origin) HasRelay(model.VideoID) bool { return false }
+
+func (o *origin) FollowShow(context.Context, model.VideoID, bool) (io.ReadCloser, error) {
 	return o.stream, nil
 }
 
@@ -46,7 +49,8 @@ func TestOnlyTheNextPartsOfAWatchedRenditionAreFetched(t *testing.T) {
 		stream, sent := io.Pipe()
 		defer sent.Close()
 		o := &origin{stream: stream}
-		shows := live.New(o, o, zap.NewNop())
+		shows := live.New(o, zap.NewNop())
+		shows.KeepIn(o)
 		go shows.Run(t.Context())
 		go shows.View(t.Context(), "show")
 

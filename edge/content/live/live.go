@@ -1,9 +1,7 @@
-// Package live follows the shows that this edge's viewers watch, with one stream from the origin for each.
 package live
 
 import (
 	"context"
-	"encoding/gob"
 	"io"
 	"sync"
 	"sync/atomic"
@@ -11,6 +9,8 @@ import (
 
 	"go.uber.org/zap"
 
+	"github.com/streamgate/streamgate/edge/content/cache"
+	"github.com/streamgate/streamgate/edge/content/upstream"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/media/hls"
 	"github.com/streamgate/streamgate/internal/model"
@@ -18,15 +18,17 @@ import (
 
 const (
 	// linger is how long a show is followed after the last request for it.
-	linger     = 30 * time.Second
-	retryAfter = 250 * time.Millisecond
+	linger = 30 * time.Second
 	// firstWait is how long the first viewers wait for an origin that sends nothing.
 	firstWait = 8 * time.Second
 )
 
-// Origins opens the stream of a show, which fails if the origin falls silent; *upstream.Client implements it.
-type Origins interface {
-	FollowShow(ctx context.Context, id model.VideoID) (io.ReadCloser, error)
+// Upstream reaches origins and relays; *upstream.Client implements it.
+type Upstream interface {
+	// FollowShow opens the stream of a show, which fails if the origin falls silent.
+	FollowShow(ctx context.Context, id model.VideoID, withBytes bool) (io.ReadCloser, error)
+	HasRelay(id model.VideoID) bool
+	FetchInShow(ctx context.Context, at upstream.InShow, blob model.Blob, i int, sink cache.Sink) error
 }
 
 // View is a show at one moment.
@@ -48,11 +50,12 @@ func Once[T any](v *View, name string, build func() T) T {
 
 // Shows has the views of shows. Safe for concurrent use.
 type Shows struct {
-	origins  Origins
-	blobs    Blobs
-	log      *zap.Logger
-	followed sync.Map // of *follower, by id
-	wanted   chan *follower
+	upstream  Upstream
+	blobs     Blobs
+	log       *zap.Logger
+	followed  sync.Map     // of *follower, by id
+	following atomic.Int64 // how many of them run
+	wanted    chan *follower
 }
 
 type follower struct {
@@ -61,12 +64,19 @@ type follower struct {
 	used     atomic.Int64         // Unix time
 	received atomic.Int64         // bytes
 	demand   demand
+
+	getsBytes atomic.Bool // in its present stream, unless the link is slow
+	// When another edge last asked for a part, and when the kind of stream last changed, in Unix nanoseconds.
+	relayedAt, changedAt atomic.Int64
 }
 
-// New returns Shows that follow nothing yet. The caller must call Run.
-func New(origins Origins, blobs Blobs, log *zap.Logger) *Shows {
-	return &Shows{origins: origins, blobs: blobs, log: log, wanted: make(chan *follower, 64)}
+// New returns Shows that follow nothing yet. The caller must call KeepIn, and then Run.
+func New(up Upstream, log *zap.Logger) *Shows {
+	return &Shows{upstream: up, log: log, wanted: make(chan *follower, 64)}
 }
+
+// KeepIn sets the cache whose source s is.
+func (s *Shows) KeepIn(blobs Blobs) { s.blobs = blobs }
 
 // Run follows shows until ctx ends.
 func (s *Shows) Run(ctx context.Context) error {
@@ -149,62 +159,4 @@ func (f *follower) idle() bool { return time.Since(time.Unix(f.used.Load(), 0)) 
 
 func (f *follower) publish(h *hls.Head) {
 	close(f.view.Swap(&View{Head: h, Outdated: make(chan struct{})}).Outdated)
-}
-
-// follow keeps a view current. Without an origin, viewers keep what is known, marked as interrupted.
-func (s *Shows) follow(ctx context.Context, f *follower) {
-	defer s.followed.Delete(f.id)
-	for ctx.Err() == nil && !f.idle() {
-		if h := f.view.Load().Head; h == nil || !h.Ended {
-			err := s.read(ctx, f)
-			if h = f.view.Load().Head; err != nil && h != nil && !h.Interrupted && ctx.Err() == nil {
-				s.log.Warn("stream of a show lost: retrying", zap.String("video", string(f.id)), zap.Error(err))
-				h = h.Clone()
-				h.Interrupted = true
-				f.publish(h)
-			}
-		}
-		select {
-		case <-ctx.Done():
-		case <-time.After(retryAfter):
-		}
-	}
-}
-
-// read reads one stream, until the show ends or has no viewers.
-func (s *Shows) read(ctx context.Context, f *follower) error {
-	stream, err := s.origins.FollowShow(ctx, f.id)
-	if err != nil {
-		return err
-	}
-	defer stream.Close()
-	in := gob.NewDecoder(counted{stream, &f.received})
-	for known := (*hls.Head)(nil); !f.idle() && (known == nil || !known.Ended); {
-		head := new(hls.Head)
-		if err := in.Decode(head); err != nil {
-			return err
-		}
-		if err := head.Complete(known); err != nil {
-			return err
-		}
-		if shown := f.view.Load().Head; shown != nil && head.Run < shown.Run && head.Interrupted && !head.Ended {
-			return fault.New("edge/content/live.read", fault.Stale, "the origin has run %d, not %d", head.Run, shown.Run)
-		}
-		known = head
-		f.publish(head)
-		s.fetchAhead(f)
-	}
-	return nil
-}
-
-// counted counts the bytes that are read.
-type counted struct {
-	io.Reader
-	bytes *atomic.Int64
-}
-
-func (c counted) Read(p []byte) (int, error) {
-	n, err := c.Reader.Read(p)
-	c.bytes.Add(int64(n))
-	return n, err
 }

@@ -1,5 +1,5 @@
 // Package peer serves blobs to the other edges of a region, from the cache or fetched for them,
-// so that a region requests each blob from an origin once.
+// so that a region requests each blob from an origin once. That includes the parts and segments of running shows.
 //
 // Only nodes with an edge's certificate may use it. It serves ciphertext by content address,
 // which the other edge verifies block by block. It knows nothing about sessions or keys. For outages of
@@ -42,11 +42,17 @@ type Blobs interface {
 	Holds(b model.Blob) bool
 }
 
-// Config configures a Peer. All fields but Outage are required.
+// Shows opens the blobs of running shows. A *live.Shows implements it.
+type Shows interface {
+	Relay(ctx context.Context, at upstream.InShow, b model.Blob) (cache.Object, error)
+}
+
+// Config configures a Peer. All fields but Shows and Outage are required.
 type Config struct {
 	Listener net.Listener // closed by Run
 	TLS      *tls.Config  // must require and verify the other node's certificate; cloned
 	Blobs    Blobs
+	Shows    Shows
 	Outage   *Outage
 	Metrics  *Metrics
 	Log      *zap.Logger
@@ -77,6 +83,9 @@ func (p *Peer) Run(ctx context.Context) error {
 	}
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /segments/{cid}", p.segment)
+	if p.Shows != nil {
+		mux.HandleFunc("GET /shows/{video}/segments/{cid}", p.segment)
+	}
 	if p.Outage != nil {
 		p.Outage.addRoutes(mux)
 	}
@@ -126,28 +135,24 @@ func (p *Peer) send(w http.ResponseWriter, r *http.Request) (int64, error) {
 	if err != nil {
 		return -1, err
 	}
-	if !cache.Rooted(b) {
-		return -1, fault.New(op, fault.Invalid, "the CID %.80q does not match its %d leaves", b.CID, len(b.Leaves))
-	}
 	from, to, ok := parseRange(r.Header.Get("Range"), b.Size)
 	if !ok {
 		return -1, fault.New(op, fault.Invalid, "range %.80q: want bytes=first-last within %d bytes", r.Header.Get("Range"), b.Size)
-	}
-
-	// A response that breaks off would make the other edge avoid this one, also for the blobs that it has.
-	cannotFetch := p.Outage != nil && p.Outage.Silent()
-	if (cannotFetch || upstream.WantsCachedOnly(r)) && !p.Blobs.Holds(b) {
-		return -1, fault.New(op, fault.NotFound, "blob %s is not in the cache", b.CID)
 	}
 
 	ctx := upstream.ForPeer(obs.WithRequestID(r.Context(), r.Header.Get(obs.RequestIDHeader)))
 	if upstream.IsPrefetch(r) {
 		ctx = cache.Prefetching(ctx)
 	}
-	o, _, err := p.Blobs.Open(ctx, b)
+	open := p.openStored
+	if r.PathValue("video") != "" {
+		open = p.openInShow
+	}
+	o, err := open(ctx, r, b)
 	if err != nil {
 		return -1, err
 	}
+
 	h := w.Header()
 	h.Set("Content-Type", "application/octet-stream")
 	h.Set("Content-Length", strconv.FormatInt(to-from, 10))
@@ -158,6 +163,41 @@ func (p *Peer) send(w http.ResponseWriter, r *http.Request) (int64, error) {
 		return 0, err
 	}
 	return o.CopyTo(r.Context(), out, from, to)
+}
+
+func (p *Peer) openStored(ctx context.Context, r *http.Request, b model.Blob) (cache.Object, error) {
+	const op = "edge/content/peer.openStored"
+	if !cache.Rooted(b) {
+		return cache.Object{}, fault.New(op, fault.Invalid, "the CID %.80q does not match its %d leaves", b.CID, len(b.Leaves))
+	}
+
+	// A response that breaks off would make the other edge avoid this one, also for the blobs that it has.
+	cannotFetch := p.Outage != nil && p.Outage.Silent()
+	if (cannotFetch || upstream.WantsCachedOnly(r)) && !p.Blobs.Holds(b) {
+		return cache.Object{}, fault.New(op, fault.NotFound, "blob %s is not in the cache", b.CID)
+	}
+
+	o, _, err := p.Blobs.Open(ctx, b)
+	return o, err
+}
+
+func (p *Peer) openInShow(ctx context.Context, r *http.Request, b model.Blob) (cache.Object, error) {
+	const op = "edge/content/peer.openInShow"
+	at, err := upstream.ParseInShow(r.PathValue("video"), r.URL.Query())
+	if err != nil {
+		return cache.Object{}, err
+	}
+
+	// The CID of a long part does not prove its leaves, so these bytes must not be cached under it.
+	if !cache.Rooted(b) {
+		b.CID = upstream.SegmentPath(b)
+	}
+
+	o, err := p.Shows.Relay(ctx, at, b)
+	if err != nil { // NotFound would mean that this edge relays no shows
+		return o, fault.As(op, fault.Unavailable, err)
+	}
+	return o, nil
 }
 
 // flushWriter flushes after each write, because the other edge is waiting for the bytes.

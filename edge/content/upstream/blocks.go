@@ -34,6 +34,31 @@ type block struct {
 	trusted bool    // the bytes come from an origin, so readers get them as they arrive
 	said    replies // of the origins that failed or do not have the block
 	last    target  // that was asked
+	inShow  *InShow // nil unless the blob is of a running show
+}
+
+func newBlock(blob model.Blob, i int, sink cache.Sink) (*block, error) {
+	const op = "edge/content/upstream.Fetch"
+	b := &block{blob: blob, leaf: blob.Blocks()[i], sink: sink}
+	if b.leaf.Size < 0 || b.leaf.Size > maxBlockBytes {
+		return nil, fault.New(op, fault.TooLarge, "block %s has %d bytes, limit %d", b.leaf.CID, b.leaf.Size, maxBlockBytes)
+	}
+	if _, err := cid.Decode(b.leaf.CID); err != nil {
+		return nil, fault.New(op, fault.Corrupt, "CID %q: %w", b.leaf.CID, err)
+	}
+
+	for _, l := range blob.Blocks()[:i] {
+		b.offset += l.Size
+	}
+	return b, nil
+}
+
+// pathAtPeer returns where another edge serves the block's blob.
+func (b *block) pathAtPeer() string {
+	if b.inShow == nil {
+		return SegmentPath(b.blob)
+	}
+	return "/shows/" + url.PathEscape(string(b.inShow.Show)) + SegmentPath(b.blob) + b.inShow.query()
 }
 
 // Write implements io.Writer for the bytes from a node.
@@ -61,18 +86,11 @@ func (b *block) prepareRetry(failed, next target) error {
 // charge of the blob, or from an origin. It waits for an origin that may be starting again, except for
 // another edge, which waits itself.
 func (c *Client) Fetch(ctx context.Context, blob model.Blob, i int, sink cache.Sink) error {
-	const op = "edge/content/upstream.Fetch"
-	b := &block{blob: blob, leaf: blob.Blocks()[i], sink: sink}
-	if b.leaf.Size < 0 || b.leaf.Size > maxBlockBytes {
-		return fault.New(op, fault.TooLarge, "block %s has %d bytes, limit %d", b.leaf.CID, b.leaf.Size, maxBlockBytes)
+	b, err := newBlock(blob, i, sink)
+	if err != nil {
+		return err
 	}
-	if _, err := cid.Decode(b.leaf.CID); err != nil {
-		return fault.New(op, fault.Corrupt, "CID %q: %w", b.leaf.CID, err)
-	}
-	for _, l := range blob.Blocks()[:i] {
-		b.offset += l.Size
-	}
-	if ctx.Value(forPeer{}) != nil {
+	if IsForPeer(ctx) {
 		return c.fetchOnce(ctx, b)
 	}
 	return c.await(ctx, &c.restarts.blocks, func() error { return c.fetchOnce(ctx, b) })
@@ -84,7 +102,7 @@ func (c *Client) fetchOnce(ctx context.Context, b *block) error {
 	c.budget.earn()
 	b.said = replies{}
 	origins := c.origins.Origins()
-	remaining, lastResorts := c.targets(ctx, b.blob.CID)
+	remaining, lastResorts := c.targets(ctx, b)
 	err := noOrigin(op)
 	var regular error // the error before the last resorts were tried
 	for {
@@ -103,6 +121,7 @@ func (c *Client) fetchOnce(ctx context.Context, b *block) error {
 		if err := b.prepareRetry(b.last, remaining[0]); err != nil {
 			return fault.Wrap(op, err)
 		}
+		begun := time.Now()
 		b.last, remaining, err = c.fetchInTurn(ctx, remaining, b)
 		if errors.Is(err, errGaveWay) {
 			continue
@@ -111,6 +130,9 @@ func (c *Client) fetchOnce(ctx context.Context, b *block) error {
 			break // cancelled by this edge, which says nothing about the node
 		}
 		c.health.record(b.last.Name, err, time.Now())
+		if err != nil && b.last.peer && b.inShow != nil {
+			c.noteRelayError(b.last, err, time.Since(begun))
+		}
 		if err == nil || !b.last.peer && !b.said.add(err) {
 			break
 		}
@@ -147,7 +169,7 @@ func (c *Client) fetch(ctx context.Context, targets []target, b *block) (from ta
 func (c *Client) open(ctx context.Context, t target, b *block) (io.ReadCloser, error) {
 	path, from, want := "/blobs/"+url.PathEscape(b.leaf.CID), b.written, http.StatusOK
 	if t.peer {
-		path, from = SegmentPath(b.blob), b.offset
+		path, from = b.pathAtPeer(), b.offset
 	}
 	req, err := c.request(ctx, http.MethodGet, t.Node, path, nil)
 	if err != nil {

@@ -15,6 +15,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	lru "github.com/hashicorp/golang-lru/v2"
 	"go.opentelemetry.io/otel"
 	"go.opentelemetry.io/otel/propagation"
 	"go.uber.org/zap"
@@ -30,6 +31,7 @@ const (
 	callTimeout    = 5 * time.Second // for a small request to all origins in turn
 	maxFactsBytes  = 32 << 20        // hours of segments as JSON
 	keyBytes       = 16              // AES-128
+	maxOlderEdges  = 4096            // as many as a cluster has nodes
 )
 
 // Origins lists the origins in order of preference.
@@ -52,7 +54,9 @@ type Config struct {
 	Left func() time.Time
 	// Silent reports whether origins have stopped answering. Nil if that is unknown.
 	Silent func() bool
-	Log    *zap.Logger // nil to log nothing
+	// IsOrigin says that this node is an origin too, and needs no relay for shows.
+	IsOrigin bool
+	Log      *zap.Logger // nil to log nothing
 }
 
 // Client calls other nodes. Safe for concurrent use.
@@ -63,6 +67,8 @@ type Client struct {
 	origins      Origins
 	peers        Peers
 	silent       func() bool
+	isOrigin     bool
+	withoutRelay *lru.Cache[model.NodeName, uint64] // the incarnations of edges that relay no shows
 	metrics      *Metrics
 	health       nodeHealth
 	videos       *videoOrigins
@@ -86,6 +92,8 @@ func New(cfg Config, origins Origins, peers Peers, m *Metrics) (*Client, error) 
 	c := &Client{originTLS: cfg.Origin, edgeTLS: cfg.Edge, origins: origins, peers: peers, silent: cfg.Silent, metrics: m,
 		videos: newVideoOrigins(cfg), restarts: newRestarts(cfg.Left),
 		health: nodeHealth{avoidTime: avoidTime, log: cmp.Or(cfg.Log, zap.NewNop())}}
+	c.isOrigin = cfg.IsOrigin
+	c.withoutRelay, _ = lru.New[model.NodeName, uint64](maxOlderEdges) // fails only for a size below 1
 	c.vouchers = newVoucherCache()
 	c.Renew()
 	c.keys.life, c.keys.end = context.WithCancel(context.Background())

@@ -22,6 +22,13 @@ const (
 	busyCallTimeout = 4 * time.Second
 	// factsTimeout is for the whole answer with facts. Those of a long video have megabytes.
 	factsTimeout = 30 * time.Second
+	// A relay of a show has failed after partSilence, which leaves most of a player's second of buffer for its deputy.
+	// It gets a ping after partPing, so the round trip may take the rest. partStarved is for one that gets no part itself.
+	partSilence = 250 * time.Millisecond
+	partPing    = 80 * time.Millisecond
+	partStarved = 3 * time.Second
+	// peerPing is the same for the other blobs of edges.
+	peerPing = time.Second
 )
 
 // traffic is a kind of request, with connections of its own.
@@ -35,12 +42,17 @@ const (
 	originShows
 	peerCalls
 	peerBlocks
+	peerParts
 	kindsOfTraffic
 )
 
 func trafficOf(t target, path string) traffic {
 	switch {
-	case t.peer && strings.HasPrefix(path, "/segments/"):
+	case t.peer && t.forPart:
+		return peerParts
+	case t.forPart: // a new connection would take two more round trips
+		return originShows
+	case t.peer && (strings.HasPrefix(path, "/segments/") || strings.HasPrefix(path, "/shows/")):
 		return peerBlocks
 	case t.peer:
 		return peerCalls
@@ -78,9 +90,9 @@ func (c *Client) Renew() {
 			TLS:         c.originTLS,
 			DialTimeout: dialTimeout + c.extraTime,
 			Compress:    kind == originFacts,
-			Relay:       kind == peerBlocks,
+			RelayPing:   map[traffic]time.Duration{peerBlocks: peerPing, peerParts: partPing}[kind],
 		}
-		if kind == peerCalls || kind == peerBlocks {
+		if kind == peerCalls || kind == peerBlocks || kind == peerParts {
 			cfg.Activity, cfg.TLS = peers, c.edgeTLS
 		}
 
@@ -93,17 +105,20 @@ func (c *Client) Renew() {
 // sendOnLane sends a request on the connections of its kind.
 func (c *Client) sendOnLane(t target, req *http.Request) (*http.Response, error) {
 	kind := trafficOf(t, req.URL.Path)
-	header, starved := attemptTimeout, starvedTimeout
+	header, body, starved := attemptTimeout, stallTimeout, starvedTimeout
 	if kind == originEvents {
 		header = eventsTimeout
 	}
 	if kind == originEvents || kind == originBlocks || IsPrefetch(req) {
 		starved = queuedTimeout
 	}
+	if kind == peerParts {
+		header, body, starved = partSilence, partSilence, partStarved
+	}
 
 	return c.lanes[kind].Load().Do(req, lane.Timeouts{
 		Header:  header + c.extraTime,
-		Body:    stallTimeout + c.extraTime,
+		Body:    body + c.extraTime,
 		Starved: starved + c.extraTime,
 	})
 }

@@ -85,6 +85,16 @@ func (h *nodeHealth) recordSlow(node model.NodeName, begun, now time.Time) {
 	h.set(node, r, now)
 }
 
+// avoidUntil avoids a node for longer than its failure would cause.
+func (h *nodeHealth) avoidUntil(node model.NodeName, until time.Time) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+
+	r := h.nodes[node]
+	r.avoid(until)
+	h.set(node, r, time.Now())
+}
+
 func (r *healthRecord) avoid(until time.Time) {
 	if until.After(r.avoidUntil) {
 		r.avoidUntil = until

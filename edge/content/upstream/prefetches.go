@@ -66,7 +66,7 @@ func (c *Client) promoteWhenUrgent(ctx context.Context, t target, b *block, body
 // promote waits at another edge for the last byte of a block, as a viewer does. net/http cannot change the priority of
 // a request, and if the prefetch were cancelled, that edge might drop what it has fetched.
 func (c *Client) promote(ctx context.Context, t target, b *block) error {
-	req, err := c.request(ctx, http.MethodGet, t.Node, SegmentPath(b.blob), nil)
+	req, err := c.request(ctx, http.MethodGet, t.Node, b.pathAtPeer(), nil)
 	if err != nil {
 		return err
 	}

@@ -25,7 +25,7 @@ func TestLeasesShareNoConnectionWithLongAnswers(t *testing.T) {
 	c, ctx := cluster.client(), t.Context()
 	_, _ = c.Lease(ctx, lease.Request{Video: "v1", Grant: &model.Grant{}})
 	_, _ = c.Facts(ctx, "v1", false)
-	_, _ = c.FollowShow(ctx, "v1")
+	_, _ = c.FollowShow(ctx, "v1", true)
 	_ = fetch(ctx, c, leafOf(t, data), io.Discard)
 
 	connections := map[string]bool{}

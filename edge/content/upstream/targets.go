@@ -40,6 +40,7 @@ type target struct {
 	model.Node
 	peer    bool // an edge, not an origin
 	distant bool // an edge of another region
+	forPart bool // it is asked for a part of a show, which is useless a second later
 }
 
 // String returns the metric label.
@@ -56,26 +57,37 @@ type forPeer struct{}
 // two edges with different views of the cluster could otherwise wait for each other.
 func ForPeer(ctx context.Context) context.Context { return context.WithValue(ctx, forPeer{}, true) }
 
+// IsForPeer reports whether ForPeer has marked a fill.
+func IsForPeer(ctx context.Context) bool { return ctx.Value(forPeer{}) != nil }
+
 // targets lists the nodes to ask for a blob, in order. The last resorts are for when all of them have failed. If another
 // edge requested the blob, only origins are asked, because edges could otherwise ask each other in a circle.
-func (c *Client) targets(ctx context.Context, key string) (first []target, lastResorts func() []target) {
-	nodes := c.origins.Origins()
-	c.videos.note(nodes)
-	var origins []target
-	for _, n := range c.health.sort(nodes, time.Now()) {
-		origins = append(origins, target{Node: n})
+func (c *Client) targets(ctx context.Context, b *block) (first []target, lastResorts func() []target) {
+	none := func() []target { return nil }
+	if b.inShow != nil {
+		return c.targetsInShow(ctx, b), none
 	}
 
-	none := func() []target { return nil }
-	if c.peers == nil || ctx.Value(forPeer{}) != nil {
+	origins := c.originTargets()
+	if c.peers == nil || IsForPeer(ctx) {
 		return origins, none
 	}
 
+	key := b.blob.CID
 	inCharge := c.healthyPeers(c.peers.Before(key), maxPeers)
 	if c.silent != nil && c.silent() { // each origin would take seconds to time out
 		return slices.Concat(inCharge, c.otherCaches(key), origins), none
 	}
 	return append(inCharge, origins...), func() []target { return c.otherCaches(key) }
+}
+
+func (c *Client) originTargets() (origins []target) {
+	nodes := c.origins.Origins()
+	c.videos.note(nodes)
+	for _, n := range c.health.sort(nodes, time.Now()) {
+		origins = append(origins, target{Node: n})
+	}
+	return origins
 }
 
 // otherCaches lists the edges that fetch nothing for this one, but may have a blob.

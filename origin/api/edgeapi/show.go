@@ -32,7 +32,8 @@ type Shows interface {
 
 // show answers GET /shows/{video} with the head of a show, and then with what is new, as a stream of gob values.
 // Nothing is queued for an edge: a slow one skips parts. With ?blobs, it gets their CIDs in place of their bytes, so its
-// playlists stay current and it fetches only the renditions that its viewers play.
+// playlists stay current and it fetches only the renditions that its viewers play. With ?blobs=only, it always does,
+// because another edge relays the bytes.
 func (s *Server) show(w http.ResponseWriter, r *http.Request) error {
 	id, err := rest.VideoID(r)
 	if err != nil {
@@ -42,7 +43,8 @@ func (s *Server) show(w http.ResponseWriter, r *http.Request) error {
 	rest.AdviseOnSpreading(w, r)
 	stream := showStream{out: gob.NewEncoder(w), control: http.NewResponseController(w)}
 	if r.URL.Query().Has("blobs") {
-		stream.blocks = &s.parts
+		stream.detach = func(news *hls.Head) { s.parts.detach(news, func(p *hls.Part) bool { return s.listsPart(id, p) }) }
+		stream.isRelayed = r.URL.Query().Get("blobs") == "only"
 	}
 
 	for {
@@ -65,12 +67,18 @@ func (s *Server) show(w http.ResponseWriter, r *http.Request) error {
 	}
 }
 
+func (s *Server) listsPart(id model.VideoID, p *hls.Part) bool {
+	head, _, err := s.Shows.Head(id)
+	return err == nil && slices.ContainsFunc(head.Parts, func(parts []*hls.Part) bool { return slices.Contains(parts, p) })
+}
+
 // showStream sends the heads of a show to one edge.
 type showStream struct {
 	out       *gob.Encoder
 	control   *http.ResponseController
-	blocks    *partBlocks // nil if the edge needs the bytes of all parts
-	known     *hls.Head   // what the edge has; nil at first
+	detach    func(*hls.Head) // nil if the edge needs the bytes of all parts
+	isRelayed bool
+	known     *hls.Head // what the edge has; nil at first
 	slowUntil time.Time
 }
 
@@ -81,8 +89,8 @@ func (s *showStream) send(head *hls.Head) error {
 	s.known = head
 
 	tooLong := begun.Before(s.slowUntil) || (first && partBytes(news) > maxBacklogBytes)
-	if tooLong && s.blocks != nil {
-		s.blocks.detach(news)
+	if (tooLong || s.isRelayed) && s.detach != nil {
+		s.detach(news)
 	}
 
 	_ = s.control.SetWriteDeadline(begun.Add(showWriteTime)) // fails only if the connection has ended

@@ -11,6 +11,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -30,7 +31,10 @@ func (w slowWriter) Write(p []byte) (int, error) {
 // followedShow returns a function that sends a new part, and reports whether the edge had to fetch its bytes.
 func followedShow(t *testing.T, blocks *partBlocks) func(size int) (fetched bool) {
 	w := slowWriter{httptest.NewRecorder()}
-	stream := showStream{out: gob.NewEncoder(w), control: http.NewResponseController(w), blocks: blocks}
+	stream := showStream{out: gob.NewEncoder(w), control: http.NewResponseController(w)}
+	if blocks != nil {
+		stream.detach = func(news *hls.Head) { blocks.detach(news, func(*hls.Part) bool { return false }) }
+	}
 	in := gob.NewDecoder(w.Body)
 	head := &hls.Head{Manifest: model.Manifest{Renditions: make([]model.RenditionContent, 1)}, Parts: make([][]*hls.Part, 1)}
 
@@ -85,6 +89,30 @@ func TestEdgeFetchesPartsOnlyWhileItsLinkIsSlow(t *testing.T) {
 
 		for id := range blocks.byCID.Range {
 			t.Errorf("block %s is still in memory", id)
+		}
+	})
+}
+
+func TestRelayedEdgesShareAPartsBlobForAsLongAsItIsListed(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var blocks partBlocks
+		var isGone atomic.Bool
+		head := &hls.Head{Parts: [][]*hls.Part{{{Data: []byte("the last part before an interval")}}}}
+		first, second := head.Clone(), head.Clone()
+		for _, news := range []*hls.Head{first, second} {
+			blocks.detach(news, func(*hls.Part) bool { return !isGone.Load() })
+		}
+
+		blob := first.Parts[0][0].Blob
+		time.Sleep(10 * partBlockTime)
+		if second.Parts[0][0].Blob != blob || !bytes.Equal(blocks.block(blob.CID), head.Parts[0][0].Data) {
+			t.Error("the part was hashed twice, or is gone while playlists list it")
+		}
+
+		isGone.Store(true)
+		time.Sleep(2 * partBlockTime)
+		if blocks.block(blob.CID) != nil {
+			t.Error("the part is still in memory")
 		}
 	})
 }

@@ -43,6 +43,7 @@ type cluster struct {
 	o               options
 	chain           *fleet.Chain
 	origin, watcher *harness.Node
+	host            netlab.Host    // of the watcher and the edges
 	postgres        *pgtest.Server // nil with the embedded database
 	videos          []model.VideoID
 	edges           []*edge
@@ -66,14 +67,7 @@ func (c *cluster) check(err error) {
 
 // startCluster starts chain, database, origin and watcher.
 func startCluster(t *testing.T, o options, database string) *cluster {
-	c := &cluster{Deployment: harness.Deploy(t), t: t, o: o}
-	c.ctx, c.fail = context.WithCancelCause(t.Context())
-	c.Bin, c.Logs = filepath.Join(o.bin, "streamgate"), filepath.Join(o.logs, database)
-	c.check(errors.Join(netlab.Isolated(), os.RemoveAll(c.Logs), os.MkdirAll(c.Logs, 0o755), os.Mkdir(c.Path("edges"), 0o700)))
-	// Real edges do not share the origin's disk.
-	c.check(syscall.Mount("tmpfs", c.Path("edges"), "tmpfs", 0, ""))
-	t.Cleanup(func() { _ = syscall.Unmount(c.Path("edges"), syscall.MNT_DETACH) }) // the namespace ends anyway
-
+	c := newCluster(t, o, database)
 	sellers, err := fleet.NewWallets(1)
 	c.check(err)
 	c.chain, err = fleet.StartChain(c.ctx, c.Bin, c.Logs, sellers)
@@ -101,8 +95,20 @@ func startCluster(t *testing.T, o options, database string) *cluster {
 	return c
 }
 
+// newCluster has no nodes yet. name is that of its folder of logs.
+func newCluster(t *testing.T, o options, name string) *cluster {
+	c := &cluster{Deployment: harness.Deploy(t), t: t, o: o, host: netlab.Loopback}
+	c.ctx, c.fail = context.WithCancelCause(t.Context())
+	c.Bin, c.Logs = filepath.Join(o.bin, "streamgate"), filepath.Join(o.logs, name)
+	c.check(errors.Join(netlab.Isolated(), os.RemoveAll(c.Logs), os.MkdirAll(c.Logs, 0o755), os.Mkdir(c.Path("edges"), 0o700)))
+	// Real edges do not share the origin's disk.
+	c.check(syscall.Mount("tmpfs", c.Path("edges"), "tmpfs", 0, ""))
+	t.Cleanup(func() { _ = syscall.Unmount(c.Path("edges"), syscall.MNT_DETACH) }) // the namespace ends anyway
+	return c
+}
+
 func (c *cluster) add(name string, role model.Role) *harness.Node {
-	n, err := c.Add(name, netlab.Loopback, role)
+	n, err := c.Add(name, c.host, role)
 	c.check(err)
 	n.Config.Cluster.Profile, n.Config.Edge.Domains = "geo", []string{domain}
 	return n
@@ -144,6 +150,9 @@ func (c *cluster) addEdges(total int) {
 		n.Config.Node.DataDir, n.Config.Log.Level = c.Path("edges/"+n.Name), "error"
 		n.Config.Edge.MaxPerWallet = max(n.Config.Edge.MaxPerWallet, c.o.perWallet())
 		n.Config.Cluster.Seeds = []string{c.origin.Config.Cluster.GossipAddr, c.watcher.Config.Cluster.GossipAddr}
+		if c.o.show {
+			n.Config.Node.Region = regionOf(len(c.edges))
+		}
 		e := newEdge(reportEvery * time.Duration(len(c.edges)-first+1) / time.Duration(total-first))
 		c.edges = append(c.edges, e)
 		c.background(n.Name, func() error { return e.run(c.ctx, n.Config) })
@@ -154,7 +163,7 @@ func (c *cluster) addEdges(total int) {
 		}
 	}
 	for _, e := range c.edges {
-		c.check(wait.For(c.ctx, "the edges are ready", func(context.Context) error { return e.ready(total + 2) }))
+		c.check(wait.For(c.ctx, "the edges are ready", func(context.Context) error { return e.ready(total + len(c.Nodes)) }))
 	}
 	say("%d edges are ready", total)
 }

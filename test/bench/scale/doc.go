@@ -7,6 +7,14 @@
 //
 // With -premiere, all sessions wait for one announced video instead, and it measures the start.
 //
+// With -show, ffmpeg sends 720p at 3 Mbit/s to an origin 150 ms from the edges, which are in five regions. Each edge
+// fetches every part of both renditions. It compares what the origin sends to five edges and to all, and when edges have a
+// part. Then three relays, which are real processes, are killed, frozen and drained in turn. There is no distance within
+// a region.
+//
+// With -closed, the origin has that many closed sessions, and 556 more each second. Two real edges 150 ms away read them,
+// and it measures that, their memory, sign-outs, and what an origin's restart costs.
+//
 // It needs its own namespaces: start it with test/bench/run.sh.
 //
 // # Method

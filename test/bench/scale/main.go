@@ -25,7 +25,8 @@ type options struct {
 	only, proxy     string
 	bin, logs       string
 	profile         bool
-	premiere        bool
+	premiere, show  bool
+	closed          int
 }
 
 // perWallet returns the number of sessions that a wallet opens while the cluster fills.
@@ -50,6 +51,8 @@ func main() {
 	flag.StringVar(&o.logs, "logs", "test/artifacts/scale", "directory for the logs of origin, watcher and chain")
 	flag.BoolVar(&o.profile, "profile", false, "save CPU profiles of the last measurement next to the logs")
 	flag.BoolVar(&o.premiere, "premiere", false, "instead let all sessions wait for one announced video, and publish it")
+	flag.BoolVar(&o.show, "show", false, "instead send a show to the edges in five regions, and fail its relays")
+	flag.IntVar(&o.closed, "closed", 0, "instead close this many sessions, and measure sign-outs and the edges' memory")
 	flag.StringVar(&o.proxy, "proxy", "", "only delay the queries to this database; the benchmark starts that itself")
 	// The edges share two cores with what is measured, so they trade memory for fewer garbage collections.
 	debug.SetGCPercent(300)
@@ -70,6 +73,15 @@ func run(t *testing.T, o options) {
 	if o.only != "" && o.only != embedded && o.only != postgresql {
 		t.Fatalf("-only %q: want %s or %s", o.only, embedded, postgresql)
 	}
+	switch {
+	case o.show:
+		measureShow(t, o)
+		return
+	case o.closed > 0:
+		measureClosed(t, o)
+		return
+	}
+
 	measureWith := measurePremiere
 	if !o.premiere {
 		printSetup(os.Stdout, o)

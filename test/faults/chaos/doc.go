@@ -21,6 +21,7 @@
 // A cluster runs 25 schedules of about 11 s: transfers without faults, up to 8.5 s of faults, then recovery.
 // Throughout, a pass is transferred every 0.25 to 1.4 s. Nodes are killed for 0.2 to 5 s or frozen for 0.5 to 8 s, and
 // reorgs replace up to 5 blocks with up to 6 (schedule.go). A creator also renames the video. -show prints a schedule.
+// With -live, each schedule also kills, freezes or restarts the edge that relays the show to the other three.
 // After each schedule all viewers leave, the watchers rest while passes move, and the viewers return (rest.go).
 //
 // # Violations

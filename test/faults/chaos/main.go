@@ -103,7 +103,11 @@ func rounds(ctx context.Context, o options, lab lab, seed int64, n int, r *repor
 		return errors.Join(err, keep(o, dir, seed, err.Error()))
 	}
 	for i := range n {
-		out, err := w.round(ctx, plan(seed+int64(i)))
+		sch := plan(seed + int64(i))
+		if o.live {
+			sch = sch.withFaultOf(w.nodes.relay())
+		}
+		out, err := w.round(ctx, sch)
 		if err != nil {
 			return errors.Join(fmt.Errorf("seed %d: %w", out.schedule.Seed, err), keep(o, dir, out.schedule.Seed, out.story()+err.Error()))
 		}

@@ -1,15 +1,18 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
 	"fmt"
 	"net/http"
 	"path/filepath"
+	"slices"
 	"sync"
 	"time"
 
+	"github.com/streamgate/streamgate/cluster/placement"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/viewer"
@@ -47,6 +50,31 @@ func (n *nodes) goLive(ctx context.Context) error {
 	})
 	_, err = n.AwaitShow(ctx, n.video, model.ShowLive, 8)
 	return err
+}
+
+// relay returns the edge that gets the show's parts for the others.
+func (n *nodes) relay() string {
+	var edges []model.Node
+	for _, name := range edgeNames() {
+		edges = append(edges, model.Node{Name: model.NodeName(name), Roles: []model.Role{model.EdgeRole}})
+	}
+	first, _ := placement.Owner(edges, model.EdgeRole, string(n.video))
+	return string(first.Name)
+}
+
+// withFaultOf also kills, freezes or restarts a node, by the seed, unless the schedule does so already.
+func (s schedule) withFaultOf(node string) schedule {
+	if slices.ContainsFunc(s.Actions, func(a action) bool { return a.Kind.hurts() && slices.Contains(a.A, node) }) {
+		return s
+	}
+
+	faults := []action{{Kind: kill, For: 3 * time.Second}, {Kind: freeze, For: 5 * time.Second}, {Kind: restart}}
+	fault := faults[uint64(s.Seed)%uint64(len(faults))]
+	fault.At, fault.A = time.Second, []string{node}
+
+	s.Actions = append(slices.Clone(s.Actions), fault)
+	slices.SortStableFunc(s.Actions, func(a, b action) int { return cmp.Compare(a.At, b.At) })
+	return s
 }
 
 func (s *show) close() {

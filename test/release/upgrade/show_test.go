@@ -6,9 +6,12 @@ import (
 	"net/http"
 	"testing"
 
+	"github.com/streamgate/streamgate/cluster/placement"
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/ports"
+	"github.com/streamgate/streamgate/test/harness/viewer"
 	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
@@ -68,6 +71,44 @@ func TestBothReleasesServeTheShowsThatEitherReceived(t *testing.T) {
 		}
 		for _, edge := range s.Edges {
 			s.awaitPlayback(t, edge, id)
+		}
+	}
+}
+
+func TestAnEdgePlaysAShowWhoseRelayIsOlder(t *testing.T) {
+	if fromBefore(t, "0.4") {
+		t.Skip("releases before 0.4 have no shows")
+	}
+	was, now := builds(t)
+	s := start(t, was, now)
+	s.allowShows(t)
+	s.Configure(t, "edge-2", func(c harness.Settings) { c.Section("node")["region"] = "eu-west" })
+	s.run(t, "origin-1", now)
+	s.run(t, "edge-2", now)
+	s.settle(t)
+
+	edges := []model.Node{{Name: "edge-1", Roles: []model.Role{model.EdgeRole}}, {Name: "edge-2", Roles: []model.Role{model.EdgeRole}}}
+	var show model.ShowStatus
+	wait.Eventually(t, "the older edge ranks first for a new show", func(ctx context.Context) (err error) {
+		show, err = s.NewShow(ctx, []byte(`{"public":true}`))
+		if first, _ := placement.Owner(edges, model.EdgeRole, string(show.ID)); err == nil && first.Name != "edge-1" {
+			err = fmt.Errorf("%s does", first.Name)
+		}
+		return err
+	})
+	harness.Encoder(t, show.RTMP, harness.Camera("160x90")...)
+
+	for _, edge := range s.Edges {
+		s.awaitPlayback(t, edge, string(show.ID))
+		session := s.AwaitPlayback(t, edge, "", string(show.ID))
+		for range 4 {
+			head, err := s.Viewer().Head(t.Context(), session, viewer.Head{})
+			if err == nil {
+				err = s.Served(t.Context(), session.URL(viewer.PartFile(head.Next)))
+			}
+			if err != nil {
+				t.Fatalf("%s: %v", edge, err)
+			}
 		}
 	}
 }
