@@ -49,6 +49,7 @@ test('Tab reaches all controls in order, with a visible focus', async () => {
   await watch.awaitState('active');
   await watch.page.locator('[data-action="send:bob"]:visible').waitFor();
   await watch.page.locator('#details').evaluate((details) => details.setAttribute('open', ''));
+  await watch.page.locator('#receipt').waitFor(); // its code loads after the first frame
   const stops = await tabStops(watch.page);
   const names = stops.map((s) => s.name);
   for (const want of ['skip', 'sign-out', 'video', 'send:bob', 'summary', 'receipt']) assert.ok(names.includes(want), `Tab does not reach ${want}: ${names}`);

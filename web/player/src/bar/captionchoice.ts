@@ -4,8 +4,8 @@ import type { Captions } from '../api/api';
 import { t } from '../lang';
 import type { Parts } from '../parts';
 import { keep, settings } from '../playback/settings';
-import { inViewersLanguage, languageOf } from '../text/language';
-import { CaptionTracks, firstTrack } from './captions';
+import { languageOf } from '../text/language';
+import { CaptionTracks, firstTrack, nextTrack } from './captions';
 import type { SidecarReader } from './sidecar';
 import { tool } from './tools';
 import { captionName } from './tracknames';
@@ -104,12 +104,4 @@ export class CaptionChoice {
     this.button.hidden = this.all.length === 0;
     this.button.setAttribute('aria-pressed', String(this.shown >= 0));
   }
-}
-
-/** The track that the button turns on: in the viewer's language, or else the first. */
-function nextTrack(all: Captions[]): number {
-  const languages = all.map((c) => (c.forced ? '' : c.language));
-  const found = inViewersLanguage(languages, settings().captions);
-  const first = all.findIndex((c) => !c.forced);
-  return found >= 0 ? found : Math.max(0, first);
 }

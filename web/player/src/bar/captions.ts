@@ -1,7 +1,7 @@
 // Shows captions while hls.js plays: it was built without them, because few videos have some. The browser draws them.
 import type { Captions } from '../api/api';
 import { settings } from '../playback/settings';
-import { languageOf } from '../text/language';
+import { inViewersLanguage, languageOf } from '../text/language';
 import type { SidecarReader, SidecarFile } from './sidecar';
 
 /** Parses WebVTT as the origin writes it. */
@@ -19,6 +19,17 @@ export function firstTrack(all: Captions[], spoken = ''): number {
   if (captions) return all.findIndex((c) => !c.forced && languageOf(c.language) === languageOf(captions));
   return all.findIndex((c) => c.forced && languageOf(c.language) === languageOf(spoken));
 }
+
+/** The track that the captions button turns on: in the viewer's language, or else the first. */
+export function nextTrack(all: Captions[]): number {
+  const languages = all.map((c) => (c.forced ? '' : c.language));
+  const found = inViewersLanguage(languages, settings().captions);
+  const first = all.findIndex((c) => !c.forced);
+  return found >= 0 ? found : Math.max(0, first);
+}
+
+/** The path of a track as one WebVTT file. The edge sends it only while the viewer may watch. */
+export const wholeTrackPath = ({ playlist }: Captions): string => playlist.replace(/[^/]+$/, 'all.vtt');
 
 const ahead = 8; // seconds
 

@@ -3,6 +3,7 @@ import type { Captions } from '../api/api';
 import { make } from '../ui/dom';
 import { t } from '../lang';
 import type { Parts } from '../parts';
+import { wholeTrackPath } from './captions';
 
 const maxTitle = 60; // characters, so that a name fits into 255 bytes
 const keepFor = 60_000; // ms; Safari reads the file only after the viewer has agreed
@@ -26,7 +27,7 @@ export function downloadButton({ player, about }: Parts, chosen: () => Captions 
     button.ariaBusy = 'true';
     failure.hidden = true;
     try {
-      const response = await fetch(player.url(track.playlist.replace(/[^/]+$/, 'all.vtt')));
+      const response = await fetch(player.url(wholeTrackPath(track)));
       if (!response.ok) throw new Error(`status ${response.status}`);
       const href = URL.createObjectURL(await response.blob());
       make('a', { href, download: fileName(about.facts?.title ?? '', track.language) }).click();

@@ -28,8 +28,9 @@ export function showAbout(parts: Parts): void {
       make('h2', {}, t('Chapters')),
       make('ol', { 'aria-label': t('Chapters') }, ...facts.chapters.map((c) => chapter(parts, c))),
     );
-  document.getElementById('about')?.remove();
-  el('rule').after(about);
+  const old = document.getElementById('about');
+  if (old) old.replaceWith(about);
+  else el('rule').after(about);
   markChapter(parts);
 }
 

@@ -8,6 +8,7 @@ import * as page from './page';
 import type { Parts } from '../parts';
 import { contractRows, type Row, saveReceipt } from '../card/proof';
 import type { Store } from '../state';
+import { offerTranscript } from '../transcript/offer';
 
 function showFacts(rows: Row[]): void {
   el('facts').replaceChildren(...rows.flatMap(([name, value]) => [make('dt', {}, name), make('dd', {}, value || '–')]));
@@ -26,6 +27,7 @@ export function showDetails(parts: Parts): void {
   if (!page.hasWords()) return;
   showAbout(parts);
   showEnding(parts);
+  offerTranscript(parts);
   const { now: p } = store;
   const { video } = screen;
   const requests = performance.getEntriesByType('resource') as PerformanceResourceTiming[];
