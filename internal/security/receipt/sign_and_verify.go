@@ -84,28 +84,23 @@ func (s *Signer) certificate(cert *tls.Certificate) string {
 // that node. The certificate must have been valid at the time of the decision, so old receipts
 // stay valid.
 func Verify(r model.Receipt, cas *x509.CertPool) error {
-	_, err := signedBy(r, cas)
+	_, err := signedBy(r, cas, certificateOf)
 	return err
 }
 
 // signedBy verifies a receipt and returns the certificate of the node that signed it.
-func signedBy(r model.Receipt, cas *x509.CertPool) (*x509.Certificate, error) {
+func signedBy(r model.Receipt, cas *x509.CertPool, certify func(model.Receipt, *x509.CertPool) (certified, error),
+) (*x509.Certificate, error) {
 	const op = "internal/security/receipt.Verify"
 	if err := compat.Check("the receipt", r.Format, compat.First); err != nil {
 		return nil, fault.At(op, fault.Unsupported, "/format", "%s", fault.Detail(err))
 	}
-	der, err := base64.StdEncoding.DecodeString(r.Certificate)
+	signer, err := certify(r, cas)
 	if err != nil {
-		return nil, fault.At(op, fault.Corrupt, "/certificate", "not base64: %w", err)
+		return nil, err
 	}
-	cert, err := x509.ParseCertificate(der)
-	if err != nil {
-		return nil, fault.At(op, fault.Corrupt, "/certificate", "%w", err)
-	}
-	_, err = cert.Verify(x509.VerifyOptions{Roots: cas, CurrentTime: r.DecidedAt, KeyUsages: []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth}})
-	if err != nil {
-		return nil, fault.At(op, fault.Corrupt, "/certificate", "%w", err)
-	}
+
+	cert := signer.cert
 	if cert.Subject.CommonName != string(r.Node) {
 		return nil, fault.At(op, fault.Corrupt, "/node", "certificate is for %q, but the receipt names %q", cert.Subject.CommonName, r.Node)
 	}

@@ -118,6 +118,28 @@ func TestVerifierCachesOnlyValidReceipts(t *testing.T) {
 	}
 }
 
+func TestKnownCertificateSignsNothingOutsideItsValidity(t *testing.T) {
+	c := certs(t, "edge-1")
+	v := receipt.NewVerifier(c.Pool)
+	if err := v.Verify(signed(t, c)); err != nil {
+		t.Fatal(err)
+	}
+
+	signer, err := receipt.NewSigner("edge-1", c.Current)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, years := range []int{-20, 20} {
+		r, err := signer.Sign(model.Receipt{Decision: model.Granted, DecidedAt: time.Now().AddDate(years, 0, 0)})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := v.Verify(r); fault.FieldOf(err) != "/certificate" {
+			t.Errorf("%+d years: %v", years, err)
+		}
+	}
+}
+
 // later is a receipt of a later release, with one more field.
 type later struct {
 	Decision    model.Decision `json:"decision"`

@@ -14,12 +14,17 @@ import (
 // cacheSize is how many verified receipts are cached, one for each session, at about 200 bytes each.
 const cacheSize = 32_768
 
+// maxSigners is as many nodes as a cluster can have.
+const maxSigners = 4096
+
 // Verifier verifies receipts and caches the valid ones. A session sends the same receipt for each
 // content key, and verifying its two signatures is most of the work for a key. Safe for concurrent
 // use.
 type Verifier struct {
 	pool func() *x509.CertPool
 	good *lru.Cache[[sha256.Size]byte, verified] // by the hash of the receipt with its signature
+	// signers spares half of the work for each new receipt, which is what a premiere brings for every viewer.
+	signers *lru.Cache[string, certified] // by Receipt.Certificate
 }
 
 // verified is the certificate that signed a valid receipt, and the CAs at that time.
@@ -32,7 +37,8 @@ type verified struct {
 // receipts are verified again.
 func NewVerifier(pool func() *x509.CertPool) *Verifier {
 	good, _ := lru.New[[sha256.Size]byte, verified](cacheSize) // only fails for a size below 1
-	return &Verifier{pool, good}
+	signers, _ := lru.New[string, certified](maxSigners)
+	return &Verifier{pool, good, signers}
 }
 
 // Verify is the function Verify with a cache.
@@ -51,10 +57,22 @@ func (v *Verifier) Signer(r model.Receipt) (*x509.Certificate, error) {
 	if known, ok := v.good.Get(sum); ok && known.by == pool {
 		return known.cert, nil
 	}
-	cert, err := signedBy(r, pool)
+	cert, err := signedBy(r, pool, v.certificateOf)
 	if err != nil {
 		return nil, err
 	}
 	v.good.Add(sum, verified{pool, cert})
 	return cert, nil
+}
+
+func (v *Verifier) certificateOf(r model.Receipt, cas *x509.CertPool) (certified, error) {
+	if known, ok := v.signers.Get(r.Certificate); ok && known.holds(cas, r.DecidedAt) {
+		return known, nil
+	}
+
+	signer, err := certificateOf(r, cas)
+	if err == nil {
+		v.signers.Add(r.Certificate, signer)
+	}
+	return signer, err
 }

@@ -1,8 +1,6 @@
 package event
 
 import (
-	"encoding/binary"
-
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )
@@ -21,19 +19,13 @@ func (s *Stream) After(id string, f Filter, limit int) (events []model.Event, ne
 			return nil, id, err
 		}
 	}
-	s.mu.Lock()
-	last := s.last
-	s.mu.Unlock()
+
 	next, read := id, 0
-	if after >= last {
-		return nil, next, nil
-	}
-	err = s.events.Scan(nil, numberKey(after+1), func(key, value []byte) (bool, error) {
-		n := binary.BigEndian.Uint64(key)
-		if n > last || read == maxRead || len(events) == limit {
+	err = s.scan(after, func(one stored) (bool, error) {
+		if read == maxRead || len(events) == limit {
 			return false, nil
 		}
-		e, err := s.decode(n, value)
+		e, err := one.decode()
 		if err != nil {
 			return false, err
 		}

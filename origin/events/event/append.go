@@ -58,9 +58,11 @@ func (s *Stream) write(events []model.Event) error {
 		return err
 	}
 	next, added := s.size, map[string]bool{}
+	var written []stored
 	err = s.cfg.DB.Update(func(t *kv.Txn) error {
 		next = s.size // set on every run, because a transaction may run again
 		clear(added)
+		written = written[:0]
 		if err := s.checkUnseen(t, events[0]); err != nil {
 			return err
 		}
@@ -75,6 +77,7 @@ func (s *Stream) write(events []model.Event) error {
 			if err != nil {
 				return fault.As("origin/events/event.write", fault.Invalid, err)
 			}
+			written = append(written, s.storedAs(next.Last, raw))
 			next.Events++
 			next.Bytes += rowBytes(raw)
 			if err := s.put(t, next.Last, e, raw); err != nil {
@@ -88,13 +91,14 @@ func (s *Stream) write(events []model.Event) error {
 		return t.Put(s.state, sizeKey, raw)
 	})
 	if err != nil {
+		s.forgetTail() // the commit may still happen
 		return err
 	}
 	for hash := range added {
 		s.known[hash] = s.cfg.Now()
 	}
 	s.size = next
-	s.advance(next.Last)
+	s.advance(next.Last, written)
 	return nil
 }
 

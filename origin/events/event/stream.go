@@ -68,6 +68,7 @@ type Stream struct {
 
 	mu      sync.Mutex // guards the rest
 	last    uint64     // number of the newest event
+	tail    tail
 	changed chan struct{}
 }
 
@@ -144,9 +145,10 @@ func (s *Stream) Changed() <-chan struct{} {
 }
 
 // advance makes written events visible and wakes readers.
-func (s *Stream) advance(last uint64) {
+func (s *Stream) advance(last uint64, written []stored) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	s.tail.add(written)
 	s.last = last
 	close(s.changed)
 	s.changed = make(chan struct{})

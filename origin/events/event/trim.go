@@ -75,6 +75,7 @@ func (s *Stream) delete(numbers []uint64) (deleted int, err error) {
 	if len(numbers) == 0 {
 		return 0, nil
 	}
+	s.forgetTail()
 	raws, err := s.read(numbers)
 	if err != nil {
 		return 0, err

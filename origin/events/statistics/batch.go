@@ -45,6 +45,7 @@ type batch struct {
 	counted  map[string]bool // keys of reports
 	reports  []string        // that this batch counts
 	segments map[model.VideoID][]time.Duration
+	joined   *day // whose viewers addPlay has last put into the sums
 
 	decisions map[string]*decisions // by decisionsKey
 	decided   map[string]*decisions // those that commit will write

@@ -113,9 +113,15 @@ func (b *batch) addPlay(p place, d *day, e model.Event) {
 		Device model.DeviceClass `json:"device"`
 	}
 	_ = json.Unmarshal(e.Data, &data) // no device for damaged data
-	d.Viewers = d.Viewers.add(string(e.Video), who)
-	b.addToVideo(p, saltedName, tally{viewers: d.Viewers})
-	b.add(p, e.Region, classOf(data.Device), tally{plays: 1, viewers: sketch(nil).add("", who).compact()})
+
+	// The day's row may have viewers that the sums lack, but joining all of them once in a batch is enough.
+	news := sketchOf(string(e.Video), who)
+	d.Viewers = d.Viewers.join(news)
+	if b.joined != d {
+		b.joined, news = d, d.Viewers
+	}
+	b.addToVideo(p, saltedName, tally{viewers: news})
+	b.add(p, e.Region, classOf(data.Device), tally{plays: 1, viewers: sketchOf("", who)})
 }
 
 func (b *batch) addCounts(p place, d *day, e model.Event) error {

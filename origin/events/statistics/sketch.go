@@ -18,13 +18,12 @@ const (
 	compactEntry = 3
 )
 
-// add adds a value. Only sketches with the same salt can be joined without counting a value twice.
-func (s sketch) add(salt, value string) sketch {
-	s = s.expanded()
+// sketchOf returns the compact sketch of one value. Only sketches with the same salt can be joined without counting a
+// value twice.
+func sketchOf(salt, value string) sketch {
 	sum := sha256.Sum256([]byte(salt + "\x00" + value))
 	at, rest := binary.BigEndian.Uint16(sum[:])%registers, binary.BigEndian.Uint64(sum[2:])
-	s[at] = max(s[at], byte(bits.LeadingZeros64(rest)+1))
-	return s
+	return sketch{byte(at >> 8), byte(at), byte(bits.LeadingZeros64(rest) + 1)}
 }
 
 // join adds everything that was added to another sketch.

@@ -8,9 +8,9 @@ import (
 func FuzzRowsRoundTrip(f *testing.F) {
 	many := sketch(nil)
 	for i := range 2000 {
-		many = many.add("", string(rune(i)))
+		many = many.join(sketchOf("", string(rune(i))))
 	}
-	whole := sums{totalName: {plays: 2000, seconds: 1 << 40, viewers: many}, "region/eu": {plays: 1, viewers: sketch(nil).add("", "ada")}}.encode()
+	whole := sums{totalName: {plays: 2000, seconds: 1 << 40, viewers: many}, "region/eu": {plays: 1, viewers: sketchOf("", "ada")}}.encode()
 	f.Add(whole)
 	f.Add(whole[:len(whole)-1])
 	f.Fuzz(func(t *testing.T, raw []byte) {

@@ -43,7 +43,7 @@ type cluster struct {
 	o               options
 	chain           *fleet.Chain
 	origin, watcher *harness.Node
-	host            netlab.Host    // of the watcher and the edges
+	host            netlab.Host    // of the nodes that add makes
 	postgres        *pgtest.Server // nil with the embedded database
 	videos          []model.VideoID
 	edges           []*edge
@@ -149,7 +149,10 @@ func (c *cluster) addEdges(total int) {
 		c.Nodes = c.Nodes[:len(c.Nodes)-1] // it gets no process
 		n.Config.Node.DataDir, n.Config.Log.Level = c.Path("edges/"+n.Name), "error"
 		n.Config.Edge.MaxPerWallet = max(n.Config.Edge.MaxPerWallet, c.o.perWallet())
-		n.Config.Cluster.Seeds = []string{c.origin.Config.Cluster.GossipAddr, c.watcher.Config.Cluster.GossipAddr}
+		n.Config.Cluster.Seeds = []string{c.origin.Config.Cluster.GossipAddr}
+		if c.watcher != nil {
+			n.Config.Cluster.Seeds = append(n.Config.Cluster.Seeds, c.watcher.Config.Cluster.GossipAddr)
+		}
 		if c.o.show {
 			n.Config.Node.Region = regionOf(len(c.edges))
 		}

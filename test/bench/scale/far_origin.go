@@ -14,7 +14,7 @@ const originSide, edgeSide = 0, 1
 // farLink is wide enough for the five regions that share it here.
 var farLink = netlab.Profile{RoundTrip: 150 * time.Millisecond}
 
-// addFarOrigin adds an origin behind farLink, and a watcher without chains beside the edges.
+// addFarOrigin adds an origin behind farLink, and prepares the host of the edges.
 func (c *cluster) addFarOrigin() *netlab.Regions {
 	link, err := netlab.StartRegions(2, 1, func(int, int) netlab.Profile { return farLink })
 	c.check(err)
@@ -27,7 +27,6 @@ func (c *cluster) addFarOrigin() *netlab.Regions {
 
 	c.host, err = netlab.Join(edgeSide, netip.MustParsePrefix("10.77.0.2/24"))
 	c.check(err)
-	c.watcher = c.add("watcher-1", model.WatcherRole)
 	return link
 }
 

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net/http"
 	"runtime"
@@ -28,10 +29,14 @@ func measurePremiere(t *testing.T, o options, name string) {
 	c.check(c.allStillWatch())
 
 	var w window
+	var profiles errgroup.Group
 	var released, keyed time.Duration
 	withoutCollections(func() {
 		c.check(c.countWork(&w.before))
 		c.check(w.before.readCPU(c))
+		if o.profile {
+			c.profile(&profiles)
+		}
 		say("publishing")
 		c.check(c.Creator(t).Call(c.ctx, http.MethodPost, "/v1/videos/"+string(c.videos[0])+":publish", nil, nil))
 		c.atEachEdge((*edge).awaitStart)
@@ -43,7 +48,7 @@ func measurePremiere(t *testing.T, o options, name string) {
 		c.check(w.after.readCPU(c))
 		c.check(c.countWork(&w.after))
 	})
-	c.check(c.allStillWatch())
+	c.check(errors.Join(profiles.Wait(), c.allStillWatch()))
 
 	decisions, failed := w.after.decisions-w.before.decisions, w.failed()
 	used := func(p process) float64 { return w.cores(p) * w.seconds() }
