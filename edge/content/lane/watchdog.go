@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"net"
+	"runtime"
 	"sync"
 	"time"
 
@@ -84,6 +85,8 @@ func watch(heard *lastTime, t Timeouts, cancel context.CancelCauseFunc) *watchdo
 
 // check cancels the request, or sets the timer to the earliest moment at which that may be necessary.
 func (w *watchdog) check() {
+	behind := schedulingDelay()
+
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.stopped {
@@ -92,7 +95,7 @@ func (w *watchdog) check() {
 
 	starved := w.progress.age()
 	silent := min(starved, w.heard.age())
-	left := min(w.silence-silent, w.timeouts.Starved-starved)
+	left := min(w.silence+answerHops*behind-silent, w.timeouts.Starved-starved)
 	if left <= 0 {
 		w.cancel(ErrSilent)
 		return
@@ -100,13 +103,26 @@ func (w *watchdog) check() {
 	w.timer.Reset(left)
 }
 
+// answerHops is about how many goroutines must run before an answer counts, or that to a ping.
+const answerHops = 8
+
+// schedulingDelay returns how long a goroutine waits for a processor now. An edge that is overloaded itself, as at a
+// premiere's start, must not take the others for dead.
+func schedulingDelay() time.Duration {
+	begun := time.Now()
+	runtime.Gosched()
+	return time.Since(begun)
+}
+
 func (w *watchdog) gotHeader() {
 	w.progress.touch()
 
 	w.mu.Lock()
+	defer w.mu.Unlock()
 	w.silence = w.timeouts.Body
-	w.mu.Unlock()
-	w.check()
+	if !w.stopped {
+		w.timer.Reset(min(w.silence, w.timeouts.Starved))
+	}
 }
 
 func (w *watchdog) stop() {

@@ -28,6 +28,7 @@ type Upstream interface {
 	// FollowShow opens the stream of a show, which fails if the origin falls silent.
 	FollowShow(ctx context.Context, id model.VideoID, withBytes bool) (io.ReadCloser, error)
 	HasRelay(id model.VideoID) bool
+	AlertDeputy(ctx context.Context, id model.VideoID)
 	FetchInShow(ctx context.Context, at upstream.InShow, blob model.Blob, i int, sink cache.Sink) error
 }
 
@@ -66,8 +67,20 @@ type follower struct {
 	demand   demand
 
 	getsBytes atomic.Bool // in its present stream, unless the link is slow
-	// When another edge last asked for a part, and when the kind of stream last changed, in Unix nanoseconds.
-	relayedAt, changedAt atomic.Int64
+	relayedAt moment      // when another edge last asked for a part
+	changedAt moment      // when the kind of stream last changed
+	// When the relay last asked this edge to stand by, and when it began to.
+	alertedAt, deputySince moment
+}
+
+// moment is a time that is safe for concurrent use. The zero value is long ago.
+type moment struct{ at atomic.Pointer[time.Time] }
+
+func (m *moment) setNow() { m.at.Store(new(time.Now())) }
+
+func (m *moment) isWithin(d time.Duration) bool {
+	at := m.at.Load()
+	return at != nil && time.Since(*at) < d
 }
 
 // New returns Shows that follow nothing yet. The caller must call KeepIn, and then Run.

@@ -14,6 +14,9 @@ const (
 	// relayLinger is how long an edge gets a show's bytes after another has last asked for a part. It is short, because
 	// one late answer of the relay sends the others to its deputy.
 	relayLinger = 5 * time.Second
+	// warmUpTime is how long a new deputy gets the bytes. BBR remembers what the connection has carried, so a handover
+	// needs no slow start, which takes a second over 150 ms.
+	warmUpTime = 5 * time.Second
 	// maxRelayed is the number of followed shows from which other edges' requests add none. Their parts are then fetched
 	// one by one.
 	maxRelayed = 256
@@ -55,18 +58,54 @@ func (s *Shows) Fetch(ctx context.Context, blob model.Blob, i int, sink cache.Si
 
 // Relay is the cache's Open for another edge. A part makes this edge get the show's bytes for a while.
 func (s *Shows) Relay(ctx context.Context, at upstream.InShow, b model.Blob) (cache.Object, error) {
-	_, isFollowed := s.followed.Load(at.Show)
-	if at.IsPart && (isFollowed || s.following.Load() < maxRelayed) {
-		s.followerOf(at.Show).relayedAt.Store(time.Now().UnixNano())
+	if at.IsPart && s.hasRoomFor(at.Show) {
+		s.followerOf(at.Show).relayedAt.setNow()
 	}
 
 	o, _, err := s.blobs.Open(At(upstream.ForPeer(ctx), at), b)
 	return o, err
 }
 
-// needsBytes reports whether this edge is the relay of a show, for itself or for others.
+// StandBy makes this edge follow a show as its relay's deputy, even without viewers.
+func (s *Shows) StandBy(id model.VideoID) {
+	if id.IsRehearsal() || !s.hasRoomFor(id) {
+		return
+	}
+
+	f := s.followerOf(id)
+	if !f.alertedAt.isWithin(linger) {
+		f.deputySince.setNow()
+	}
+	f.alertedAt.setNow()
+}
+
+func (s *Shows) hasRoomFor(id model.VideoID) bool {
+	_, isFollowed := s.followed.Load(id)
+	return isFollowed || s.following.Load() < maxRelayed
+}
+
+// needsBytes reports whether this edge is the relay of a show, for itself or for others, or is preparing for that.
 func (s *Shows) needsBytes(f *follower) bool {
-	return time.Since(time.Unix(0, f.relayedAt.Load())) < relayLinger || !s.upstream.HasRelay(f.id)
+	return f.relayedAt.isWithin(relayLinger) || f.deputySince.isWithin(warmUpTime) || !s.upstream.HasRelay(f.id)
+}
+
+// keepDeputy has another edge stand by while this one relays, until ctx ends.
+func (s *Shows) keepDeputy(ctx context.Context, f *follower) {
+	var alerted moment
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(time.Second):
+		}
+
+		// A deputy that has stood in for a moment needs none of its own.
+		isSettled := f.getsBytes.Load() && !f.changedAt.isWithin(relayLinger)
+		if isSettled && f.relayedAt.isWithin(time.Second) && !alerted.isWithin(linger/3) {
+			alerted.setNow()
+			s.upstream.AlertDeputy(ctx, f.id)
+		}
+	}
 }
 
 // streamed returns a part from a stream with bytes, or nil if there is none yet, or the part is too old or too late.
@@ -79,8 +118,7 @@ func (s *Shows) streamed(ctx context.Context, at upstream.InShow) (part *hls.Par
 	}
 
 	part = f.awaitPart(ctx, at)
-	isHandover := time.Since(time.Unix(0, f.changedAt.Load())) < handoverTime
-	return part, part != nil && part.Blob != nil && !isHandover
+	return part, part != nil && part.Blob != nil && !f.changedAt.isWithin(handoverTime)
 }
 
 func (f *follower) awaitPart(ctx context.Context, at upstream.InShow) *hls.Part {

@@ -42,6 +42,7 @@ type region struct {
 	*live.Shows
 	begun        time.Time
 	hasRelay     atomic.Bool
+	alerts       atomic.Int32    // of its deputy
 	streams      [2]atomic.Int32 // that are open: without and with bytes
 	singleBlocks atomic.Int32    // fetched by CID
 }
@@ -65,6 +66,8 @@ func newRegion(t *testing.T, hasRelay bool) *region {
 func (r *region) newest() int { return int(time.Since(r.begun) / partTime) }
 
 func (r *region) HasRelay(model.VideoID) bool { return r.hasRelay.Load() }
+
+func (r *region) AlertDeputy(context.Context, model.VideoID) { r.alerts.Add(1) }
 
 func (r *region) FollowShow(_ context.Context, _ model.VideoID, withBytes bool) (io.ReadCloser, error) {
 	open, delay := &r.streams[0], time.Duration(0)
@@ -118,12 +121,12 @@ func (r *region) relay(t *testing.T, id int, want []byte) {
 	}
 }
 
-// watch follows views for a while, and fails if one is interrupted, older than the one before, or late.
+// watch follows views for a while, and fails if one is interrupted, older than the one before, late, or has lost its first part.
 func (r *region) watch(t *testing.T, length time.Duration) {
 	t.Helper()
 	for end, next := time.Now().Add(length), 0; time.Now().Before(end); {
 		v, err := r.View(t.Context(), "show")
-		if err != nil || v.Interrupted || v.NextID(0) < next || v.NextID(0) < r.newest() {
+		if err != nil || v.Interrupted || v.NextID(0) < next || v.NextID(0) < r.newest() || v.Part(0, 0) == nil {
 			t.Fatalf("after part %d, the view is %+v; error %v", next-1, v, err)
 		}
 		next = v.NextID(0)
@@ -148,6 +151,13 @@ func TestStreamChangesWithTheRoleAndPlaylistsDoNotPause(t *testing.T) {
 		r.watch(t, 3*time.Second)
 		r.wantStreams(t, 1, 0)
 
+		r.StandBy("show") // it warms its connection up, once
+		r.watch(t, 3*time.Second)
+		r.wantStreams(t, 0, 1)
+		r.StandBy("show")
+		r.watch(t, 4*time.Second)
+		r.wantStreams(t, 1, 0)
+
 		r.hasRelay.Store(false)
 		r.watch(t, 3*time.Second)
 		r.wantStreams(t, 0, 1)
@@ -162,8 +172,8 @@ func TestDeputyGetsTheBytesOnlyWhileOthersAskForThem(t *testing.T) {
 			r.relay(t, id, bytesOf(id)) // before its own stream has the part
 		}
 		r.wantStreams(t, 0, 1)
-		if n := r.singleBlocks.Load(); n > 2 {
-			t.Errorf("%d parts were fetched beside the stream", n)
+		if n, alerts := r.singleBlocks.Load(), r.alerts.Load(); n > 2 || alerts != 1 {
+			t.Errorf("%d parts were fetched beside the stream, and its own deputy was alerted %d times", n, alerts)
 		}
 
 		time.Sleep(10 * time.Second)

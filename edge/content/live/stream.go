@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/gob"
 	"io"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -50,8 +51,8 @@ func (s *Shows) follow(ctx context.Context, f *follower) {
 // read publishes heads until the show ends or has no viewers. When this edge becomes the relay or ceases to be, it opens
 // the other kind of stream before it closes the present one, so that playlists do not pause.
 func (s *Shows) read(ctx context.Context, f *follower) error {
-	var opening sync.WaitGroup
-	defer opening.Wait()
+	var tasks sync.WaitGroup
+	defer tasks.Wait()
 	ctx, cancel := context.WithCancel(ctx) // ends all streams
 	defer cancel()
 
@@ -60,6 +61,7 @@ func (s *Shows) read(ctx context.Context, f *follower) error {
 		return err
 	}
 	f.getsBytes.Store(current.withBytes)
+	tasks.Go(func() { s.keepDeputy(ctx, f) })
 
 	var other chan *stream // nil unless one is being opened; it yields nil if that fails
 	for !f.idle() {
@@ -70,7 +72,7 @@ func (s *Shows) read(ctx context.Context, f *follower) error {
 		if wanted := s.needsBytes(f); other == nil && wanted != current.withBytes {
 			opened := make(chan *stream, 1)
 			other = opened
-			opening.Go(func() {
+			tasks.Go(func() {
 				next, _ := s.open(ctx, f, wanted) // the next head causes another attempt
 				opened <- next
 			})
@@ -138,9 +140,22 @@ func (f *follower) changeTo(next, current *stream) *stream {
 	}
 
 	_ = current.Close() // nothing more is read
-	f.changedAt.Store(time.Now().UnixNano())
+	keepOlderParts(next.head, current.head)
+	f.changedAt.setNow()
 	f.getsBytes.Store(next.withBytes)
 	return next
+}
+
+// keepOlderParts gives the head of a new stream the parts that playlists have dropped, and that players may still request.
+func keepOlderParts(h, old *hls.Head) {
+	for r := range min(len(h.Parts), len(old.Parts)) {
+		if len(h.Parts[r]) == 0 {
+			continue
+		}
+		if last := old.Part(r, h.Parts[r][0].ID-1); last != nil {
+			h.Parts[r] = slices.Concat(old.Parts[r][:last.ID-old.Parts[r][0].ID+1], h.Parts[r])
+		}
+	}
 }
 
 // isBehind reports whether a head lacks parts that another has.

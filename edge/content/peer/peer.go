@@ -45,6 +45,7 @@ type Blobs interface {
 // Shows opens the blobs of running shows. A *live.Shows implements it.
 type Shows interface {
 	Relay(ctx context.Context, at upstream.InShow, b model.Blob) (cache.Object, error)
+	StandBy(show model.VideoID)
 }
 
 // Config configures a Peer. All fields but Shows and Outage are required.
@@ -85,6 +86,10 @@ func (p *Peer) Run(ctx context.Context) error {
 	mux.HandleFunc("GET /segments/{cid}", p.segment)
 	if p.Shows != nil {
 		mux.HandleFunc("GET /shows/{video}/segments/{cid}", p.segment)
+		mux.HandleFunc("POST /standby/{video}", forEdges(func(r *http.Request) (any, error) {
+			p.Shows.StandBy(model.VideoID(r.PathValue("video")))
+			return nil, nil
+		}))
 	}
 	if p.Outage != nil {
 		p.Outage.addRoutes(mux)

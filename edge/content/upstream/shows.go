@@ -85,12 +85,25 @@ func (c *Client) relays(show model.VideoID, key string) []target {
 	if c.peers == nil || c.isOrigin || show.IsRehearsal() {
 		return nil
 	}
+	return c.thatRelay(c.peers.Before(key), maxPeers)
+}
 
+// thatRelay returns the first edges that are healthy, and not of an older release.
+func (c *Client) thatRelay(edges []model.Node, most int) []target {
 	cannotRelay := func(n model.Node) bool {
 		incarnation, isOlder := c.withoutRelay.Get(n.Name)
 		return isOlder && incarnation == n.Incarnation
 	}
-	return c.healthyPeers(slices.DeleteFunc(slices.Clone(c.peers.Before(key)), cannotRelay), maxPeers)
+	return c.healthyPeers(slices.DeleteFunc(slices.Clone(edges), cannotRelay), most)
+}
+
+// AlertDeputy asks the edge that would relay a show after this one to stand by. A failure only costs that head start.
+func (c *Client) AlertDeputy(ctx context.Context, show model.VideoID) {
+	for _, deputy := range c.thatRelay(c.peers.After(string(show)), 1) {
+		if err := c.callEdge(ctx, deputy.Node, http.MethodPost, "/standby/"+url.PathEscape(string(show)), nil, nil); err != nil {
+			c.noteRelayError(deputy, err, 0)
+		}
+	}
 }
 
 // FetchInShow is Fetch for a running show, whose blobs must stay out of the cache that gateways read. It does not wait

@@ -18,6 +18,7 @@ import (
 	"github.com/streamgate/streamgate/test/bench/stats"
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/viewer"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 const (
@@ -28,6 +29,7 @@ const (
 	// purgeWindow is longer than the time between two purges.
 	purgeWindow = 70 * time.Second
 	signOuts    = 20
+	closedVideo = "video00000000000000000000"
 
 	// The aims. The bound of a sign-out is the shortest that a gate can have.
 	signOutBound = 3 * time.Second
@@ -39,21 +41,24 @@ const (
 func measureClosed(t *testing.T, o options) {
 	c := newCluster(t, o, "closed")
 	link := c.addFarOrigin()
-	oldest := c.seedClosed()
+	c.seedClosed()
 	c.check(c.Start(c.ctx))
 	t.Cleanup(c.stopEdges)
 	c.background("closing sessions", c.keepClosing)
 
-	var edges []*harness.Node
-	for _, name := range []string{"edge-1", "edge-2"} {
+	edges := []*harness.Node{c.add("edge-1", model.EdgeRole), c.add("edge-2", model.EdgeRole)}
+	for _, n := range edges {
+		n.Config.Edge.Domains = []string{edges[0].Config.Edge.Addr, edges[1].Config.Edge.Addr}
+	}
+
+	session := c.ticketFrom(edges[0])
+	for _, n := range edges {
 		cpu, sent, begun := c.originCPU(), link.Delivered(originSide, edgeSide), time.Now()
-		edges = append(edges, c.add(name, model.EdgeRole))
-		c.check(c.Start(c.ctx))
-		c.awaitList(edges[len(edges)-1])
-		fmt.Printf("%s has read %d closed sessions after %.1f s: %.0f MB, and %.1f CPU seconds at the origin\n", name, o.closed,
+		c.check(errors.Join(c.Launch(n), n.AwaitReady(c.ctx)))
+		c.awaitList(n, session)
+		fmt.Printf("%s has read %d closed sessions after %.1f s: %.0f MB, and %.1f CPU seconds at the origin\n", n.Name, o.closed,
 			time.Since(begun).Seconds(), float64(link.Delivered(originSide, edgeSide)-sent)/1e6, (c.originCPU() - cpu).Seconds())
 	}
-	say("the first of them expire at %s", oldest.Format(time.TimeOnly))
 
 	c.measureSignOuts("", edges)
 	c.measurePurge(edges[1])
@@ -75,14 +80,18 @@ func closedSession(until time.Time) model.Closing {
 	return model.Closing{ID: string(model.NewSessionID("")), Wallet: model.Wallet{1}, Until: until}
 }
 
-// seedClosed stores sessions that were closed at an even rate, and returns when the first expires.
-func (c *cluster) seedClosed() time.Time {
+// seedClosed stores sessions that were closed at an even rate. They begin to expire during the run.
+func (c *cluster) seedClosed() {
 	db, err := c.openCatalog()
 	c.check(err)
 	videos, err := catalog.Open(catalog.Config{}, db)
 	c.check(err)
 
-	first := time.Now().Add(2 * time.Minute)
+	_, err = videos.Create(c.ctx, model.Video{ID: closedVideo, Title: "Lecture", Creator: "admin", State: model.Published, Publish: true,
+		Gate: []byte(`{"public":true}`), Manifest: manifest(closedVideo)})
+	c.check(err)
+
+	first := time.Now().Add(time.Minute)
 	batch := make([]model.Closing, 0, model.MaxClosings)
 	for i := range c.o.closed {
 		batch = append(batch, closedSession(first.Add(closedFor/time.Duration(c.o.closed)*time.Duration(i))))
@@ -92,7 +101,6 @@ func (c *cluster) seedClosed() time.Time {
 		}
 	}
 	c.check(db.Close())
-	return first
 }
 
 // onlyOrigin is the cluster of keepClosing.
@@ -140,18 +148,20 @@ func (c *cluster) login(edge *harness.Node) string {
 	return token
 }
 
-// awaitList waits until an edge opens sessions for a login, which it does only after the whole list. The video does not exist.
-func (c *cluster) awaitList(edge *harness.Node) {
-	token := c.login(edge)
-	ctx, cancel := context.WithTimeout(c.ctx, drainBound)
-	defer cancel()
+// ticketFrom opens a session at an edge, and stops that.
+func (c *cluster) ticketFrom(edge *harness.Node) viewer.Session {
+	c.check(errors.Join(c.Launch(edge), edge.AwaitReady(c.ctx)))
+	session, err := c.Viewer().Patient().Open(c.ctx, edge.Base, "", closedVideo)
+	c.check(errors.Join(err, edge.Stop()))
+	return session
+}
 
-	for sleep(ctx, 100*time.Millisecond) {
-		if _, err := c.Viewer().Open(ctx, edge.Base, token, "aaaaaaaaaaaaaaaa"); viewer.Status(err) == http.StatusNotFound {
-			return
-		}
-	}
-	c.check(ctx.Err())
+// awaitList waits until an edge accepts another process's ticket, which it does only after the whole list.
+func (c *cluster) awaitList(edge *harness.Node, session viewer.Session) {
+	c.check(wait.Within(c.ctx, drainBound, "the edge accepts a ticket", func(ctx context.Context) error {
+		_, err := c.Viewer().Info(ctx, session.At(edge.Base))
+		return err
+	}))
 }
 
 // askAbout returns the status with which an edge answers a question about a login.
@@ -167,7 +177,7 @@ func (c *cluster) measureSignOuts(when string, edges []*harness.Node) {
 	var took []float64
 	for range signOuts {
 		token := c.login(edges[0])
-		if status := c.askAbout(edges[1], token); status != http.StatusOK {
+		if status := c.askAbout(edges[1], token); status != http.StatusNoContent {
 			c.t.Fatalf("a new login gets %d", status)
 		}
 

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -19,7 +20,7 @@ const (
 	regions = 5
 	// showWindow is the length of each measurement, and settleTime that of the pause before it.
 	showWindow = 20 * time.Second
-	settleTime = 8 * time.Second
+	settleTime = 10 * time.Second
 	// The aims: for the origin's bytes, for a relay's delay in ms, and for the delay of a part when it fails, which is
 	// a player's buffer.
 	maxGrowth     = 1.5
@@ -44,17 +45,24 @@ func measureShow(t *testing.T, o options) {
 
 	// The first five go on watching, and most of them cease to be relays.
 	c.addEdges(o.edges)
-	var toAll float64
+	var toAll, toIdle float64
+	var w window
 	withoutCollections(func() {
+		sleep(c.ctx, settleTime)
+		toIdle = c.sentDuring(link, showWindow/2)
 		all.add(c.edges[regions:])
 		sleep(c.ctx, settleTime)
 		all.reset()
+		c.check(errors.Join(w.before.readCPU(c), c.countWork(&w.before)))
 		toAll = c.sentDuring(link, showWindow)
+		c.check(errors.Join(w.after.readCPU(c), c.countWork(&w.after)))
 	})
 	crowded := all.stop()
 
 	fmt.Printf("the origin sends %.1f Mbit/s to %d edges, and %.1f to %d: %.2f times as much (aim %.1f)\n",
 		toFive, regions, toAll, o.edges, toAll/toFive, maxGrowth)
+	fmt.Printf("… and %.1f while the others have no viewers; failed requests: %v; cores of the origin %.2f, the edges %.2f\n",
+		toIdle, w.failed(), w.cores(origin), w.cores(edges))
 	fmt.Printf("a part reaches an edge after the first one, all regions on this machine: %s\n", describe(crowded))
 	if toAll/toFive > maxGrowth {
 		t.Error("the origin's traffic grows with the edges")
@@ -100,7 +108,7 @@ func (c *cluster) failRelays(show model.VideoID) {
 	withoutCollections(func() {
 		w := c.watchShow(show, watching)
 		defer w.stop()
-		sleep(c.ctx, settleTime)
+		sleep(c.ctx, 2*settleTime)
 
 		for i, fault := range faults {
 			w.reset()

@@ -30,7 +30,10 @@ const (
 
 // pids returns the IDs of all measured processes.
 func (c *cluster) pids() (all [processes][]int, err error) {
-	all[origin], all[watcher], all[chain], all[edges] = []int{c.origin.PID()}, []int{c.watcher.PID()}, []int{c.chain.PID()}, []int{os.Getpid()}
+	all[origin], all[edges] = []int{c.origin.PID()}, []int{os.Getpid()}
+	if c.watcher != nil {
+		all[watcher], all[chain] = []int{c.watcher.PID()}, []int{c.chain.PID()}
+	}
 	if c.postgres == nil {
 		return all, nil
 	}

@@ -151,8 +151,11 @@ func (c *cluster) countWork(n *counters) error {
 			n.singleKeys += v
 		}
 	}
-	atWatcher, err := c.watcher.Metrics(c.ctx)
-	n.providerCalls = atWatcher.Sum("streamgate_chain_provider_calls_total")
+	if c.watcher != nil {
+		var atWatcher harness.Metrics
+		atWatcher, err = c.watcher.Metrics(c.ctx)
+		n.providerCalls = atWatcher.Sum("streamgate_chain_provider_calls_total")
+	}
 	for _, e := range c.edges {
 		err = errors.Join(err, e.addWork(&n.work))
 	}
