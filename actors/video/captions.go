@@ -30,6 +30,12 @@ func (s *Videos) RemoveCaptions(ctx context.Context, id model.VideoID, captions 
 	return s.command(ctx, "actors/video.RemoveCaptions", id, removeCaptions{captions})
 }
 
+// PutAutomaticCaptions adds a generated track, or replaces the one in its language that nobody has corrected. It fails with
+// Conflict unless the video still has the file with this number.
+func (s *Videos) PutAutomaticCaptions(ctx context.Context, id model.VideoID, file int, c model.Caption) (model.Video, error) {
+	return s.command(ctx, "actors/video.PutAutomaticCaptions", id, putAutomatic{c, file})
+}
+
 // withCaptions returns the record after a command about captions, nil if it would not change.
 func withCaptions(v model.Video, e event) (*model.Video, error) {
 	const op = "actors/video.withCaptions"
@@ -42,6 +48,16 @@ func withCaptions(v model.Video, e event) (*model.Video, error) {
 		return i, nil
 	}
 	switch e := e.(type) {
+	case putAutomatic:
+		if v.Manifest.Number() != e.File {
+			return nil, fault.New(op, fault.Conflict, "the video has a new file")
+		}
+		i := slices.IndexFunc(tracks, func(t model.Caption) bool { return t.Automatic && t.Language == e.Language })
+		if i < 0 {
+			return withCaptions(v, addCaptions{e.Caption})
+		}
+		e.ID, e.Label = tracks[i].ID, tracks[i].Label
+		return withCaptions(v, setCaptions{e.Caption})
 	case addCaptions:
 		if len(tracks) >= maxCaptions {
 			return nil, fault.New(op, fault.TooLarge, "the video has reached the limit of %d text tracks", len(tracks))

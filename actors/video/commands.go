@@ -93,7 +93,7 @@ func (s *State) changed(now time.Time, e event) (*model.Video, error) {
 			return nil, nil
 		}
 		v.Sites = e.Sites
-	case addCaptions, setCaptions, removeCaptions:
+	case addCaptions, setCaptions, removeCaptions, putAutomatic:
 		return withCaptions(v, e)
 	case startReplacing:
 		planned := *e.By.Replaces

@@ -57,6 +57,10 @@ type (
 	addCaptions    struct{ model.Caption }
 	setCaptions    struct{ model.Caption }
 	removeCaptions struct{ ID string }
+	putAutomatic   struct {
+		model.Caption
+		File int // whose sound it is of
+	}
 	startReplacing struct{ By model.Video } // a record with Replaces
 	takeFile       struct {
 		Video model.Video       // a record with Replaces
@@ -87,6 +91,7 @@ func (setPublish) event()      {}
 func (setPoster) event()       {}
 func (setOffer) event()        {}
 func (setSites) event()        {}
+func (putAutomatic) event()    {}
 func (addCaptions) event()     {}
 func (setCaptions) event()     {}
 func (removeCaptions) event()  {}

@@ -12,12 +12,12 @@ import (
 )
 
 func captionsCmd(d Deps, api *kit.API) *cobra.Command {
-	parent := &cobra.Command{Use: "captions", Short: "Add and change the captions of videos",
+	parent := &cobra.Command{Use: "captions", Short: "Add, generate and change the captions of videos",
 		Example: "  streamgate captions add hd2k4... german.srt --language de\n  streamgate captions list hd2k4..."}
 	parent.PersistentFlags().BoolVar(&api.JSON, "json", false, "print JSON")
 	parent.AddCommand(
 		kit.ListCmd(api, &cobra.Command{Use: "list VIDEO", Short: "List the captions of a video", Args: cobra.ExactArgs(1), Example: "  streamgate captions list hd2k4..."},
-			"/v1/videos/%s/captions", "captions", "id", "language", "label", "source", "needs_review"),
+			"/v1/videos/%s/captions", "captions", "id", "language", "label", "source", "needs_review", "automatic"),
 		captionsChangeCmd(d, api, &cobra.Command{Use: "add VIDEO FILE", Short: "Add captions to a video", Args: cobra.ExactArgs(2),
 			Long: `Add captions from a file (- for standard input): WebVTT, SubRip (.srt), SubStation Alpha
 (.ass, .ssa), SBV, TTML (.ttml, .dfxp, .itt), MicroDVD or SubViewer (.sub), in any usual encoding.
@@ -27,6 +27,10 @@ The command prints the id of the new track. On standard error, it says what it r
 it left out or changed. 'streamgate captions check' says the same without saving anything.`,
 			Example: "  streamgate captions add hd2k4... german.srt --language de\n  streamgate captions add hd2k4... signs.vtt --language en --label 'English, signs only'"}, "POST", "/v1/videos/%s/captions"),
 		captionsCheckCmd(d, api),
+		captionsGenerateCmd(d, api),
+		captionsStatusCmd(d, api),
+		kit.RemoveCmd(api, "cancel VIDEO", "Stop generating a video's captions", "  streamgate captions cancel hd2k4...", transcriptionPath),
+		captionsAutoCmd(d, api),
 		captionsChangeCmd(d, api, &cobra.Command{Use: "set VIDEO CAPTIONS [FILE]", Short: "Replace captions, or change their language or label", Args: cobra.RangeArgs(2, 3),
 			Example: "  streamgate captions set hd2k4... 4f7q2mzt corrected.vtt\n  streamgate captions set hd2k4... 4f7q2mzt --label English\n  streamgate captions set hd2k4... 4f7q2mzt --reviewed"}, "PUT", "/v1/videos/%s/captions/%s"),
 		&cobra.Command{Use: "save VIDEO CAPTIONS", Short: "Print captions as WebVTT", Args: cobra.ExactArgs(2), Example: "  streamgate captions save hd2k4... 4f7q2mzt > english.vtt",

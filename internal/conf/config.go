@@ -165,8 +165,9 @@ type Origin struct {
 	Claims        Claims   `yaml:"claims" envPrefix:"CLAIMS_"`
 	Mail          Mail     `yaml:"mail,omitempty" envPrefix:"MAIL_"`
 	// MailLanguage is for customers whose own language is not known; empty for English.
-	MailLanguage string `yaml:"mail_language,omitempty" env:"MAIL_LANGUAGE"`
-	Cards        Cards  `yaml:"cards,omitempty" envPrefix:"CARDS_"`
+	MailLanguage  string        `yaml:"mail_language,omitempty" env:"MAIL_LANGUAGE"`
+	Cards         Cards         `yaml:"cards,omitempty" envPrefix:"CARDS_"`
+	Transcription Transcription `yaml:"transcription,omitempty" envPrefix:"TRANSCRIPTION_"`
 	// StudioSetup lets owners enter providers, a mail server and a bucket for backups (internal/conf/studio).
 	StudioSetup bool `yaml:"studio_setup,omitempty" env:"STUDIO_SETUP"`
 	// PasskeyDomain overrides the default of Config.PasskeyDomain.

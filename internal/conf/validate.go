@@ -65,6 +65,7 @@ func (c *Config) Validate() error {
 		v.claims(c)
 		v.mail(c.Origin)
 		v.cards(c.Origin.Cards)
+		v.transcription(c.Origin.Transcription)
 		if _, err := c.Origin.WebhookPrefixes(); err != nil {
 			v.require(false, "origin.webhook_networks", "%s", fault.Detail(err))
 		}

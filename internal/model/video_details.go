@@ -31,6 +31,26 @@ type Caption struct {
 	Revision string        `json:"revision,omitempty"` // names the text of an upload
 	// NeedsReview is true from a replacement by a file of another length until the creator has checked the track.
 	NeedsReview bool `json:"needs_review,omitempty"`
+	// Automatic is true if the track was generated from the sound, until the creator changes its text.
+	Automatic bool `json:"automatic,omitempty"`
+}
+
+// TextKind says how a text came about. It begins the revision, which every release and every archive keeps.
+type TextKind string
+
+// The kinds. The letters are no hex digits, of which the rest of a revision consists.
+const (
+	UploadedText  TextKind = ""
+	AutomaticText TextKind = "x"
+	CorrectedText TextKind = "y" // it was automatic
+)
+
+// KindOfText returns the kind of the text with a revision.
+func KindOfText(revision string) TextKind {
+	if first := TextKind(revision[:min(len(revision), 1)]); first == AutomaticText || first == CorrectedText {
+		return first
+	}
+	return UploadedText
 }
 
 // CaptionOrigin is where the text of a track comes from.
@@ -54,7 +74,7 @@ func (m *Manifest) TextTracks() []Caption {
 	for _, c := range m.Captions {
 		t := Caption{ID: strings.TrimSuffix(strings.TrimPrefix(c.Folder, captionsFolder), m.Named("")), Language: c.Language, Label: c.Title, Source: FromFile, Revision: c.Revision}
 		if c.Revision != "" {
-			t.Source = FromUpload
+			t.Source, t.Automatic = FromUpload, KindOfText(c.Revision) == AutomaticText
 		}
 		out = append(out, t)
 	}

@@ -119,7 +119,7 @@ func (r *role) openCatalog() (err error) {
 		}
 	}
 	r.catalog, err = catalog.Open(catalog.Config{IsTestChain: chains.IsTest, Passkeys: r.passkeys, ParseGate: r.ParseGate,
-		Background: r.rows != r.DB}, r.rows)
+		Texts: r.texts, Background: r.rows != r.DB}, r.rows)
 	if err == nil {
 		r.limitAudit()
 	}

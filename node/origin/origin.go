@@ -37,6 +37,7 @@ import (
 	"github.com/streamgate/streamgate/origin/ingest/fetch"
 	"github.com/streamgate/streamgate/origin/ingest/live"
 	"github.com/streamgate/streamgate/origin/ingest/pipeline"
+	"github.com/streamgate/streamgate/origin/ingest/transcribe"
 	"github.com/streamgate/streamgate/origin/ingest/upload"
 	"github.com/streamgate/streamgate/origin/media/crypt"
 	"github.com/streamgate/streamgate/origin/media/encode"
@@ -60,28 +61,30 @@ type role struct {
 	rows  *kv.DB                      // catalog, content keys, members and more: Base.DB, or the database that origins share
 	leads func(context.Context) error // fails if another origin leads; nil without a shared database
 
-	catalog   *catalog.Catalog
-	store     *store.Store  // content
-	copies    objects.Store // of uploads, for the other origins; nil without a shared database
-	keys      *crypt.Keys   // content keys
-	uploads   *upload.Server
-	tools     tools
-	prober    *probe.Prober
-	pipeline  *pipeline.Pipeline // the steps from an upload to a packaged video
-	videos    *video.Videos      // runs them
-	pool      *transcode.Pool    // runs the chunks, here or on workers
-	chunks    *dispatch.Service  // gives them to workers
-	posters   *poster.Posters
-	stream    stream
-	migration migration
-	history   history
-	series    *series.Service
-	excerpts  *excerpt.Service
-	trailers  *trailer.Service
-	fetcher   *fetch.Fetcher
-	addresses *crypt.Sealer // of the files that it fetches
-	cardKeys  cardKeys
-	cards     *cards.Service // nil like passes
+	catalog     *catalog.Catalog
+	store       *store.Store  // content
+	copies      objects.Store // of uploads, for the other origins; nil without a shared database
+	keys        *crypt.Keys   // content keys
+	uploads     *upload.Server
+	tools       tools
+	prober      *probe.Prober
+	pipeline    *pipeline.Pipeline // the steps from an upload to a packaged video
+	videos      *video.Videos      // runs them
+	pool        *transcode.Pool    // runs the chunks, here or on workers
+	chunks      *dispatch.Service  // gives them to workers
+	posters     *poster.Posters
+	stream      stream
+	migration   migration
+	history     history
+	series      *series.Service
+	excerpts    *excerpt.Service
+	trailers    *trailer.Service
+	fetcher     *fetch.Fetcher
+	addresses   *crypt.Sealer // of the files that it fetches
+	texts       *crypt.Sealer // of generated captions
+	transcriber *transcribe.Service
+	cardKeys    cardKeys
+	cards       *cards.Service // nil like passes
 
 	outbox   *mail.Outbox // nil if neither the file nor the studio can name a mail server
 	settings *settings.Service
@@ -206,6 +209,9 @@ func (r *role) openStorage(ctx context.Context, engine *postgres.Engine) error {
 	if err != nil {
 		return err
 	}
+	if r.texts, err = crypt.NewSealer(master, "generated captions"); err != nil {
+		return err
+	}
 	if err := r.openCatalog(); err != nil {
 		return err
 	}
@@ -261,9 +267,13 @@ func (r *role) buildPipeline(ctx context.Context) error {
 		return err
 	}
 	// This origin owns all videos of its catalog, which no other origin has.
-	if r.videos, err = video.New(r.Kit.System, video.Ports{Catalog: recordingCatalog{r.catalog, r.history.local}, Prober: r.pipeline, Planner: r.pipeline,
+	records := transcribedCatalog{recordingCatalog{r.catalog, r.history.local}, r}
+	if r.videos, err = video.New(r.Kit.System, video.Ports{Catalog: records, Prober: r.pipeline, Planner: r.pipeline,
 		Chunks: r.pool, Packager: markingPackager{r.pipeline, r.history.History}, Janitor: r.pipeline,
 		Supplier: supplier{r}, AV1ByDefault: c.AV1}, r.Log, video.NewMetrics(r.Metrics)); err != nil {
+		return err
+	}
+	if err := r.buildTranscription(); err != nil {
 		return err
 	}
 	events.Videos, events.Catalog = r.videos, r.catalog

@@ -30,7 +30,6 @@ import (
 	"github.com/streamgate/streamgate/origin/ingest/precheck"
 	"github.com/streamgate/streamgate/origin/leaks"
 	"github.com/streamgate/streamgate/origin/media/detect"
-	"github.com/streamgate/streamgate/origin/media/texttrack"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/label"
 	"github.com/streamgate/streamgate/origin/shop/moneygrant"
@@ -140,8 +139,8 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 		Around: r.Restored.Answer, Log: r.Log},
 		api.Parts{
 			Videos: videos{r}, Posters: r.posters, Shows: r.shows,
-			Captions: texttrack.Tracks{Catalog: r.catalog, Setter: r.videos, Blobs: r.store, Keys: r.keys},
-			Series:   seriesOfVideos{r.series, r.gateChanged, r.watchURL}, Cluster: cluster{r}, Builder: finder,
+			Captions: r.textTracks(), Transcriber: r.transcriber,
+			Series: seriesOfVideos{r.series, r.gateChanged, r.watchURL}, Cluster: cluster{r}, Builder: finder,
 			Previews: previews{r.previews, r}, Audit: changeLog{r.catalog, r.Log}, Events: r.stream.events, Activity: r.stream.activity,
 			Statistics: r.stream.statistics, Webhooks: r.stream.webhooks, Viewers: r.viewers, Accounts: r.accounts, Wallets: members,
 			Replies: r.catalog, Uploads: r.uploads, Checks: checks, Archive: importer{archiver, r.gateChanged},

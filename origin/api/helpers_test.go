@@ -41,11 +41,13 @@ import (
 	"github.com/streamgate/streamgate/origin/ingest/excerpt"
 	"github.com/streamgate/streamgate/origin/ingest/fetch"
 	"github.com/streamgate/streamgate/origin/ingest/pipeline"
+	"github.com/streamgate/streamgate/origin/ingest/transcribe"
 	"github.com/streamgate/streamgate/origin/ingest/upload"
 	"github.com/streamgate/streamgate/origin/leaks"
 	"github.com/streamgate/streamgate/origin/media/crypt"
 	"github.com/streamgate/streamgate/origin/media/poster"
 	"github.com/streamgate/streamgate/origin/media/remux"
+	"github.com/streamgate/streamgate/origin/media/speech"
 	"github.com/streamgate/streamgate/origin/media/texttrack"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/rest/resttest"
@@ -163,13 +165,17 @@ func (w *origin) serve(db *kv.DB, m *rest.Metrics, cl cluster) {
 	traces, err := leaks.New(leaks.Config{Dir: t.TempDir(), Catalog: w.catalog, Room: w.uploads.Room, Log: zap.NewNop()})
 	must(t, err)
 	outbox := w.outbox(db, collections)
+	// It does not run, so requests stay as they were made.
+	transcriber, err := transcribe.Open(transcribe.Config{Server: speech.Client{}, Host: "speech.example", Store: db.Bucket("transcription"),
+		Videos: w.catalog})
+	must(t, err)
 	server, err := api.New(api.Config{
 		Listener: l, TLS: certs.Public(), Token: token, Origins: []string{"https://studio.example"}, ReadGate: readGate, Streams: 2, MaxArchiveBytes: 1 << 20,
 		Ingest:      []string{"rtmps://origin.example:1936/live"},
 		IsTestChain: func(id model.ChainID) bool { return id == 31337 },
 		Limits:      api.Limits{Bytes: 64 << 30, Duration: 6 * time.Hour, Pixels: 8192 * 4608},
 	}, api.Parts{Videos: w.videos, Posters: w.posters, Captions: texttrack.Tracks{Catalog: w.catalog, Setter: w.videos, Blobs: w.store, Keys: w.secrets},
-		Shows:     w.shows(t, db),
+		Shows: w.shows(t, db), Transcriber: transcriber,
 		Downloads: content, Fetcher: fetch.New(fetch.Config{Networks: []netip.Prefix{netip.MustParsePrefix("127.0.0.1/32")}}, w.uploads, addresses),
 		Excerpts: excerpt.New(excerpt.Parts{Catalog: w.catalog, Videos: w.videos, Content: content, Uploads: w.uploads,
 			Files: remux.Source{Keys: w.secrets, Blocks: w.store}}),

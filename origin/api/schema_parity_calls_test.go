@@ -61,6 +61,11 @@ var sameCalls = []struct{ rpc, route, body, message string }{
 	{"CaptionsService.ListCaptions", "GET /v1/videos/made1/captions", ``, `{"video":"made1"}`},
 	{"CaptionsService.GetCaptions", "GET /v1/videos/made1/captions/{AddCaptions.id}", ``, `{"video":"made1","captions":"{AddCaptions.id}"}`},
 	{"CaptionsService.SetCaptions", "PUT /v1/videos/made1/captions/{AddCaptions.id}?label=Deutsch", ``, `{"video":"made1","captions":"{AddCaptions.id}","label":"Deutsch"}`},
+	{"CaptionsService.StartTranscription", "POST /v1/videos/made1/transcription", `{"language":"de"}`, `{"video":"made1","language":"de"}`},
+	{"CaptionsService.GetTranscription", "GET /v1/videos/made1/transcription", ``, `{"video":"made1"}`},
+	{"CaptionsService.CancelTranscription", "DELETE /v1/videos/made1/transcription", ``, `{"video":"made1"}`},
+	{"CaptionsService.SetTranscriptionSettings", "PUT /v1/transcription", `{"new_videos_language":"en"}`, `{"new_videos_language":"en"}`},
+	{"CaptionsService.GetTranscriptionSettings", "GET /v1/transcription", ``, `{}`},
 	{"CaptionsService.RemoveCaptions", "DELETE /v1/videos/made1/captions/{AddCaptions.id}", ``, `{"video":"made1","captions":"{AddCaptions.id}"}`},
 
 	{"PosterService.SetPoster", "PUT /v1/videos/made1/poster", "picture", `{"video":"made1","picture":{"content_type":"text/vtt","data":"cGljdHVyZQ=="}}`},

@@ -88,16 +88,17 @@ type Config struct {
 
 // Parts are the services that the API calls. All but Gateway, Studio, Client, Passes, Cards, Logins and Mail are required.
 type Parts struct {
-	Videos   Videos
-	Posters  Posters
-	Captions Captions
-	Series   Series
-	Shop     Shop
-	Shows    Shows
-	Cluster  Cluster
-	Builder  Builder
-	Previews Previews
-	Audit    Auditor
+	Videos      Videos
+	Posters     Posters
+	Captions    Captions
+	Transcriber Transcriber
+	Series      Series
+	Shop        Shop
+	Shows       Shows
+	Cluster     Cluster
+	Builder     Builder
+	Previews    Previews
+	Audit       Auditor
 	// Accounts know the members, keys and links. Wallets and Passkeys sign members in.
 	Accounts *account.Accounts
 	Wallets  Wallets

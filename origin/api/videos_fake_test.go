@@ -154,3 +154,7 @@ func (u uploads) Completed(ctx context.Context, i upload.Info) error {
 }
 
 func (uploads) Terminated(upload.Info) {}
+
+func (v *videos) PutAutomaticCaptions(ctx context.Context, id model.VideoID, _ int, c model.Caption) (model.Video, error) {
+	return v.AddCaptions(ctx, id, c)
+}

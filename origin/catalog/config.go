@@ -19,6 +19,8 @@ type Config struct {
 	Passkeys func(gate json.RawMessage) model.Passkeys
 	// ParseGate reads a stored gate. If it is nil, videos inherit no offers from passes.
 	ParseGate func(json.RawMessage) (model.Gate, error)
+	// Texts seals generated captions. Only a catalog that neither stores nor reads any may lack it.
+	Texts Sealer
 	// Now is the clock for timestamps, nil for time.Now.
 	Now func() time.Time
 	// Background lets Open return before the index is loaded. Lists and writes wait for it, and Run must run.

@@ -9,6 +9,8 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/compat"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
 // maxTextBytes is the largest text of a caption track.
@@ -18,9 +20,15 @@ func textKey(video model.VideoID, revision string) []byte {
 	return []byte(string(video) + "/" + revision)
 }
 
-// PutText stores the captions that a creator uploaded for a video. It returns the revision, which is the same for the same
-// text.
-func (c *Catalog) PutText(ctx context.Context, video model.VideoID, text []byte) (revision string, err error) {
+// Sealer encrypts rows; *crypt.Sealer implements it.
+type Sealer interface {
+	Seal(secret []byte, about string) []byte
+	Open(sealed []byte, about string) ([]byte, error)
+}
+
+// PutText stores captions of a video, and returns their revision, which is the same for the same text. Generated ones are
+// sealed, because they would put every lesson's words into the database.
+func (c *Catalog) PutText(ctx context.Context, video model.VideoID, kind model.TextKind, text []byte) (revision string, err error) {
 	const op = "origin/catalog.PutText"
 	if len(text) > maxTextBytes {
 		return "", fault.New(op, fault.TooLarge, "the captions are %d bytes, limit %d", len(text), maxTextBytes)
@@ -28,9 +36,19 @@ func (c *Catalog) PutText(ctx context.Context, video model.VideoID, text []byte)
 	if err := alive(ctx, op); err != nil {
 		return "", err
 	}
+
 	sum := sha256.Sum256(text)
-	revision = hex.EncodeToString(sum[:8])
-	return revision, fault.Wrap(op, c.texts.Put(textKey(video, revision), text))
+	revision = string(kind) + hex.EncodeToString(sum[:8])
+	key := textKey(video, revision)
+	if kind == model.UploadedText {
+		return revision, fault.Wrap(op, c.texts.Put(key, text))
+	}
+	return revision, fault.Wrap(op, c.allTexts().Put(key, c.cfg.Texts.Seal(text, string(key))))
+}
+
+// allTexts reads both formats, and writes that of sealed texts.
+func (c *Catalog) allTexts() *kv.Bucket {
+	return c.texts.WithFormat(compat.SealedCaptions)
 }
 
 // Text returns captions that PutText stored.
@@ -39,7 +57,12 @@ func (c *Catalog) Text(ctx context.Context, video model.VideoID, revision string
 	if err := alive(ctx, op); err != nil {
 		return nil, err
 	}
-	text, err := c.texts.Get(textKey(video, revision))
+
+	key := textKey(video, revision)
+	text, err := c.allTexts().Get(key)
+	if err == nil && model.KindOfText(revision) != model.UploadedText {
+		text, err = c.cfg.Texts.Open(text, string(key))
+	}
 	return text, fault.Wrap(op, err)
 }
 
@@ -54,7 +77,7 @@ func (c *Catalog) KeepTexts(ctx context.Context, video model.VideoID, revisions 
 
 	prefix := textKey(video, "")
 	var old [][]byte
-	err = c.texts.Scan(prefix, nil, func(key, _ []byte) (bool, error) {
+	err = c.allTexts().Scan(prefix, nil, func(key, _ []byte) (bool, error) {
 		if !slices.Contains(revisions, string(key[len(prefix):])) {
 			old = append(old, bytes.Clone(key))
 		}

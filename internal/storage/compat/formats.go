@@ -9,9 +9,9 @@ import (
 // The data formats of this release. One number covers everything that nodes store: 1 is that of the first
 // release. A new format of a row or a file takes the number of the data format that introduces it.
 const (
-	Reads             = 6 // the newest that it can read
+	Reads             = 7 // the newest that it can read
 	Writes            = 2 // from its first start
-	WritesAfterCommit = 6 // once its rollout is committed, or at once without node.staged_upgrades
+	WritesAfterCommit = 7 // once its rollout is committed, or at once without node.staged_upgrades
 )
 
 // Shows is the format of the rows of shows, including those of their videos.
@@ -33,6 +33,9 @@ const Tracing = 5
 // KeptFiles is the format of a video that keeps an earlier file for tracing, and of a replacement that is to keep one.
 // An older origin would delete that file after a day.
 const KeptFiles = 6
+
+// SealedCaptions is the format of the text of generated captions, which an older origin would take for WebVTT.
+const SealedCaptions = 7
 
 // hold belongs to the process, so that no database or file can be opened without it.
 var hold atomic.Int64

@@ -59,7 +59,7 @@ func (p *Pipeline) skipLost(v model.Video, c model.Caption, err error) error {
 func (p *Pipeline) storeText(ctx context.Context, v model.Video, c model.Caption, revisions map[string]string) error {
 	cues, isStored, err := p.cuesOf(ctx, v, c)
 	if err == nil && !isStored {
-		revisions[c.ID], err = p.Catalog.PutText(ctx, v.ID, caption.File(cues))
+		revisions[c.ID], err = p.Catalog.PutText(ctx, v.ID, model.KindOfText(c.Revision), caption.File(cues))
 	}
 	return err
 }
@@ -100,7 +100,7 @@ func (p *Pipeline) StoreMovedTexts(ctx context.Context, v model.Video, e model.E
 		cues, _, err := p.cuesOf(ctx, v, c)
 		cues = caption.Between(cues, from, until)
 		if err == nil && len(cues) > 0 {
-			revisions[c.ID], err = p.Catalog.PutText(ctx, to, caption.File(cues))
+			revisions[c.ID], err = p.Catalog.PutText(ctx, to, model.KindOfText(c.Revision), caption.File(cues))
 		}
 		if err := p.skipLost(v, c, err); err != nil {
 			return nil, fault.Wrap("origin/ingest/pipeline.StoreMovedTexts", err)

@@ -42,7 +42,7 @@ type Catalog interface {
 	Has(id model.VideoID) bool
 	List(ctx context.Context, q catalog.ListQuery) (catalog.Page, error)
 	// PutText stores captions, Text returns them, and KeepTexts deletes all others of the video.
-	PutText(ctx context.Context, id model.VideoID, text []byte) (revision string, err error)
+	PutText(ctx context.Context, id model.VideoID, kind model.TextKind, text []byte) (revision string, err error)
 	Text(ctx context.Context, id model.VideoID, revision string) ([]byte, error)
 	KeepTexts(ctx context.Context, id model.VideoID, revisions ...string) error
 	DropViewers(ctx context.Context, id model.VideoID) error

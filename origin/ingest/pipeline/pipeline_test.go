@@ -57,12 +57,14 @@ func (o *origin) List(_ context.Context, q catalog.ListQuery) (page catalog.Page
 	}
 	return page, nil
 }
-func (o *origin) PutText(context.Context, model.VideoID, []byte) (string, error) { return "", nil }
-func (o *origin) Block(context.Context, string) ([]byte, error)                  { return nil, nil }
-func (o *origin) Text(context.Context, model.VideoID, string) ([]byte, error)    { return nil, nil }
-func (o *origin) DropViewers(context.Context, model.VideoID) error               { return nil }
-func (o *origin) KeepTexts(context.Context, model.VideoID, ...string) error      { return nil }
-func (o *origin) Owners(context.Context) ([]model.VideoID, error)                { return o.owners, nil }
+func (o *origin) PutText(context.Context, model.VideoID, model.TextKind, []byte) (string, error) {
+	return "", nil
+}
+func (o *origin) Block(context.Context, string) ([]byte, error)               { return nil, nil }
+func (o *origin) Text(context.Context, model.VideoID, string) ([]byte, error) { return nil, nil }
+func (o *origin) DropViewers(context.Context, model.VideoID) error            { return nil }
+func (o *origin) KeepTexts(context.Context, model.VideoID, ...string) error   { return nil }
+func (o *origin) Owners(context.Context) ([]model.VideoID, error)             { return o.owners, nil }
 func (o *origin) Drop(_ context.Context, id model.VideoID) (int, error) {
 	o.removed = append(o.removed, "content of "+string(id))
 	return 1, nil

@@ -18,10 +18,12 @@ import (
 // idChars is the length of a track's id, in characters of 5 random bits.
 const idChars = 8
 
+func newID() string { return strings.ToLower(rand.Text()[:idChars]) }
+
 // Catalog reads videos and stores texts; *catalog.Catalog implements it.
 type Catalog interface {
 	Get(ctx context.Context, id model.VideoID) (model.Video, error)
-	PutText(ctx context.Context, id model.VideoID, text []byte) (revision string, err error)
+	PutText(ctx context.Context, id model.VideoID, kind model.TextKind, text []byte) (revision string, err error)
 	Text(ctx context.Context, id model.VideoID, revision string) ([]byte, error)
 	KeepTexts(ctx context.Context, id model.VideoID, revisions ...string) error
 }
@@ -31,6 +33,7 @@ type Setter interface {
 	AddCaptions(ctx context.Context, id model.VideoID, c model.Caption) (model.Video, error)
 	SetCaptions(ctx context.Context, id model.VideoID, c model.Caption) (model.Video, error)
 	RemoveCaptions(ctx context.Context, id model.VideoID, captions string) (model.Video, error)
+	PutAutomaticCaptions(ctx context.Context, id model.VideoID, file int, c model.Caption) (model.Video, error)
 }
 
 // Tracks manages captions. It is safe for concurrent use. All fields are required.
@@ -48,7 +51,7 @@ func (t Tracks) Add(ctx context.Context, id model.VideoID, ch Change) (Saved, er
 	if err != nil {
 		return Saved{}, fault.Wrap(op, err)
 	}
-	s, err := t.changed(ctx, v, model.Caption{ID: strings.ToLower(rand.Text()[:idChars])}, ch)
+	s, err := t.changed(ctx, v, model.Caption{ID: newID()}, ch)
 	if err == nil {
 		_, err = t.Setter.AddCaptions(ctx, id, s.Caption)
 	}
@@ -146,7 +149,12 @@ func (t Tracks) changed(ctx context.Context, v model.Video, c model.Caption, ch 
 	if err != nil {
 		return Saved{}, err
 	}
+
+	kind := model.UploadedText
+	if model.KindOfText(c.Revision) != model.UploadedText { // it stays sealed
+		kind, c = model.CorrectedText, corrected(c)
+	}
 	c.Source, c.NeedsReview = model.FromUpload, false
-	c.Revision, err = t.Catalog.PutText(ctx, v.ID, caption.File(cues))
+	c.Revision, err = t.Catalog.PutText(ctx, v.ID, kind, caption.File(cues))
 	return Saved{c, &report}, err
 }

@@ -151,6 +151,46 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/videos/{video}/transcription": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the state of the latest request for generated captions. It is kept for 30 days after its end */
+        get: operations["getTranscription"];
+        put?: never;
+        /**
+         * Generate captions from a video's sound
+         * @description The sound goes to the origin's transcription server. The video need not be ready yet. After a failure, a request in the same language continues where that was.
+         */
+        post: operations["startTranscription"];
+        /** Stop generating captions, and forget the request. Captions that it has added stay */
+        delete: operations["cancelTranscription"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/transcription": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get whether captions can be generated, and who hears the sound */
+        get: operations["getTranscriptionSettings"];
+        /** Set whether all new videos get generated captions */
+        put: operations["setTranscriptionSettings"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/cards": {
         parameters: {
             query?: never;
@@ -4275,6 +4315,14 @@ export interface paths {
 export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
+        StartTranscriptionRequest: {
+            /** @description The language that is spoken, such as en or pt-BR. */
+            language: string;
+        };
+        SetTranscriptionSettingsRequest: {
+            /** @description The language that is spoken in new videos. Without it, they get no captions. */
+            new_videos_language?: string;
+        };
         ConnectCardsRequest: {
             /** @description A restricted key, or a secret key. */
             key: string;
@@ -7783,6 +7831,42 @@ export interface components {
             /** @description All this as sentences, with dates in UTC. */
             detail: string;
         };
+        /** @description The generation of a video's captions. */
+        Transcription: {
+            /**
+             * @description It waits for the video's file, for its turn, or for another attempt.
+             * @enum {string}
+             */
+            state: "waiting" | "running" | "failed" | "done";
+            language: string;
+            /** Format: date-time */
+            requested_at: string;
+            /** @description How much of the sound is transcribed. */
+            done_seconds: number;
+            /** @description 0 until it has begun. */
+            total_seconds: number;
+            /** @description Why the last attempt failed, with the server's own words. */
+            reason?: string;
+            /**
+             * Format: date-time
+             * @description When the next attempt is made.
+             */
+            retry_at?: string;
+            /** @description The id of the track. It is missing if none was added; the notes then say why. */
+            captions?: string;
+            /** @description What was left out. */
+            notes: string[];
+        };
+        /** @description Whether and where captions are generated. */
+        TranscriptionSettings: {
+            /** @description The operator has set up a transcription server. */
+            available: boolean;
+            /** @description The server that hears the sound. */
+            host?: string;
+            model?: string;
+            /** @description The language in which all new videos get captions. It is missing if they get none. */
+            new_videos_language?: string;
+        };
         /** @description The file formats, the most common first, and the limits. */
         ListFormatsResponse: {
             formats: {
@@ -8003,6 +8087,8 @@ export interface components {
             needs_review?: boolean;
             /** @description How the file was read. Only the answer to a request with a file has it. */
             read?: components["schemas"]["CaptionsReport"];
+            /** @description The track was generated from the sound, and nobody has changed its text. Its source is then upload. */
+            automatic?: boolean;
         };
         /** @description For which video a new file is prepared. */
         Replaces: {
@@ -9300,6 +9386,136 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    getTranscription: {
+        parameters: {
+            query?: {
+                fields?: components["schemas"]["Fields"];
+            };
+            header?: never;
+            path: {
+                video: components["schemas"]["VideoID"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The generation of a video's captions. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Transcription"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    startTranscription: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                video: components["schemas"]["VideoID"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["StartTranscriptionRequest"];
+            };
+        };
+        responses: {
+            /** @description The request is stored. Get it to follow it. */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Transcription"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    cancelTranscription: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                video: components["schemas"]["VideoID"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    getTranscriptionSettings: {
+        parameters: {
+            query?: {
+                fields?: components["schemas"]["Fields"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Whether and where captions are generated. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TranscriptionSettings"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    setTranscriptionSettings: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SetTranscriptionSettingsRequest"];
+            };
+        };
+        responses: {
+            /** @description Whether and where captions are generated. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TranscriptionSettings"];
+                };
             };
             default: components["responses"]["Problem"];
         };

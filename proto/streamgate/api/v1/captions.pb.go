@@ -541,7 +541,7 @@ var File_streamgate_api_v1_captions_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_captions_proto_rawDesc = "" +
 	"\n" +
-	" streamgate/api/v1/captions.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x19google/api/httpbody.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a'streamgate/api/v1/captions_report.proto\x1a\x1fstreamgate/api/v1/options.proto\x1a\x1dstreamgate/api/v1/video.proto\"|\n" +
+	" streamgate/api/v1/captions.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x19google/api/httpbody.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a'streamgate/api/v1/captions_report.proto\x1a\x1fstreamgate/api/v1/options.proto\x1a%streamgate/api/v1/transcription.proto\x1a\x1dstreamgate/api/v1/video.proto\"|\n" +
 	"\x13ListCaptionsRequest\x12#\n" +
 	"\x05video\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aVideoIDR\x05video\x12@\n" +
@@ -591,7 +591,7 @@ const file_streamgate_api_v1_captions_proto_rawDesc = "" +
 	"\x15RemoveCaptionsRequest\x12#\n" +
 	"\x05video\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aVideoIDR\x05video\x12\x1a\n" +
-	"\bcaptions\x18\x02 \x01(\tR\bcaptions2\xba\a\n" +
+	"\bcaptions\x18\x02 \x01(\tR\bcaptions2\xc7\r\n" +
 	"\x0fCaptionsService\x12\x84\x01\n" +
 	"\fListCaptions\x12&.streamgate.api.v1.ListCaptionsRequest\x1a'.streamgate.api.v1.ListCaptionsResponse\"#\x82\xd3\xe4\x93\x02\x1d\x12\x1b/v1/videos/{video}/captions\x12\xd7\x01\n" +
 	"\vAddCaptions\x12%.streamgate.api.v1.AddCaptionsRequest\x1a\x1b.streamgate.api.v1.Captions\"\x83\x01\x8a\xe7\x18V\b\xc9\x01\x12.The text track. Viewers get it a moment later. \x01*\x1f\n" +
@@ -599,7 +599,12 @@ const file_streamgate_api_v1_captions_proto_rawDesc = "" +
 	"\fReadCaptions\x12&.streamgate.api.v1.ReadCaptionsRequest\x1a!.streamgate.api.v1.CaptionsReport\"4\x8a\xe7\x18\x02 \x01\x82\xd3\xe4\x93\x02(:\x04file\" /v1/videos/{video}/captions:read\x12\x8e\x01\n" +
 	"\vGetCaptions\x12%.streamgate.api.v1.GetCaptionsRequest\x1a\x14.google.api.HttpBody\"B\x8a\xe7\x18\x10\x12\x0eA WebVTT file.\x82\xd3\xe4\x93\x02(\x12&/v1/videos/{video}/captions/{captions}\x12\x8f\x01\n" +
 	"\vSetCaptions\x12%.streamgate.api.v1.SetCaptionsRequest\x1a\x1b.streamgate.api.v1.Captions\"<\x8a\xe7\x18\x04 \x010\x01\x82\xd3\xe4\x93\x02.:\x04file\x1a&/v1/videos/{video}/captions/{captions}\x12\x82\x01\n" +
-	"\x0eRemoveCaptions\x12(.streamgate.api.v1.RemoveCaptionsRequest\x1a\x16.google.protobuf.Empty\".\x82\xd3\xe4\x93\x02(*&/v1/videos/{video}/captions/{captions}\x1a\f\x8a\xe7\x18\bcaptionsB@Z>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
+	"\x0eRemoveCaptions\x12(.streamgate.api.v1.RemoveCaptionsRequest\x1a\x16.google.protobuf.Empty\".\x82\xd3\xe4\x93\x02(*&/v1/videos/{video}/captions/{captions}\x12\xc5\x01\n" +
+	"\x12StartTranscription\x12,.streamgate.api.v1.StartTranscriptionRequest\x1a .streamgate.api.v1.Transcription\"_\x8a\xe7\x180\b\xca\x01\x12+The request is stored. Get it to follow it.\x82\xd3\xe4\x93\x02%:\x01*\" /v1/videos/{video}/transcription\x12\x8a\x01\n" +
+	"\x10GetTranscription\x12*.streamgate.api.v1.GetTranscriptionRequest\x1a .streamgate.api.v1.Transcription\"(\x82\xd3\xe4\x93\x02\"\x12 /v1/videos/{video}/transcription\x12\x86\x01\n" +
+	"\x13CancelTranscription\x12-.streamgate.api.v1.CancelTranscriptionRequest\x1a\x16.google.protobuf.Empty\"(\x82\xd3\xe4\x93\x02\"* /v1/videos/{video}/transcription\x12\x93\x01\n" +
+	"\x18GetTranscriptionSettings\x122.streamgate.api.v1.GetTranscriptionSettingsRequest\x1a(.streamgate.api.v1.TranscriptionSettings\"\x19\x82\xd3\xe4\x93\x02\x13\x12\x11/v1/transcription\x12\x96\x01\n" +
+	"\x18SetTranscriptionSettings\x122.streamgate.api.v1.SetTranscriptionSettingsRequest\x1a(.streamgate.api.v1.TranscriptionSettings\"\x1c\x82\xd3\xe4\x93\x02\x16:\x01*\x1a\x11/v1/transcription\x1a\f\x8a\xe7\x18\bcaptionsB@Z>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
 
 var (
 	file_streamgate_api_v1_captions_proto_rawDescOnce sync.Once
@@ -615,18 +620,25 @@ func file_streamgate_api_v1_captions_proto_rawDescGZIP() []byte {
 
 var file_streamgate_api_v1_captions_proto_msgTypes = make([]protoimpl.MessageInfo, 7)
 var file_streamgate_api_v1_captions_proto_goTypes = []any{
-	(*ListCaptionsRequest)(nil),   // 0: streamgate.api.v1.ListCaptionsRequest
-	(*ListCaptionsResponse)(nil),  // 1: streamgate.api.v1.ListCaptionsResponse
-	(*AddCaptionsRequest)(nil),    // 2: streamgate.api.v1.AddCaptionsRequest
-	(*ReadCaptionsRequest)(nil),   // 3: streamgate.api.v1.ReadCaptionsRequest
-	(*GetCaptionsRequest)(nil),    // 4: streamgate.api.v1.GetCaptionsRequest
-	(*SetCaptionsRequest)(nil),    // 5: streamgate.api.v1.SetCaptionsRequest
-	(*RemoveCaptionsRequest)(nil), // 6: streamgate.api.v1.RemoveCaptionsRequest
-	(*fieldmaskpb.FieldMask)(nil), // 7: google.protobuf.FieldMask
-	(*Captions)(nil),              // 8: streamgate.api.v1.Captions
-	(*httpbody.HttpBody)(nil),     // 9: google.api.HttpBody
-	(*CaptionsReport)(nil),        // 10: streamgate.api.v1.CaptionsReport
-	(*emptypb.Empty)(nil),         // 11: google.protobuf.Empty
+	(*ListCaptionsRequest)(nil),             // 0: streamgate.api.v1.ListCaptionsRequest
+	(*ListCaptionsResponse)(nil),            // 1: streamgate.api.v1.ListCaptionsResponse
+	(*AddCaptionsRequest)(nil),              // 2: streamgate.api.v1.AddCaptionsRequest
+	(*ReadCaptionsRequest)(nil),             // 3: streamgate.api.v1.ReadCaptionsRequest
+	(*GetCaptionsRequest)(nil),              // 4: streamgate.api.v1.GetCaptionsRequest
+	(*SetCaptionsRequest)(nil),              // 5: streamgate.api.v1.SetCaptionsRequest
+	(*RemoveCaptionsRequest)(nil),           // 6: streamgate.api.v1.RemoveCaptionsRequest
+	(*fieldmaskpb.FieldMask)(nil),           // 7: google.protobuf.FieldMask
+	(*Captions)(nil),                        // 8: streamgate.api.v1.Captions
+	(*httpbody.HttpBody)(nil),               // 9: google.api.HttpBody
+	(*StartTranscriptionRequest)(nil),       // 10: streamgate.api.v1.StartTranscriptionRequest
+	(*GetTranscriptionRequest)(nil),         // 11: streamgate.api.v1.GetTranscriptionRequest
+	(*CancelTranscriptionRequest)(nil),      // 12: streamgate.api.v1.CancelTranscriptionRequest
+	(*GetTranscriptionSettingsRequest)(nil), // 13: streamgate.api.v1.GetTranscriptionSettingsRequest
+	(*SetTranscriptionSettingsRequest)(nil), // 14: streamgate.api.v1.SetTranscriptionSettingsRequest
+	(*CaptionsReport)(nil),                  // 15: streamgate.api.v1.CaptionsReport
+	(*emptypb.Empty)(nil),                   // 16: google.protobuf.Empty
+	(*Transcription)(nil),                   // 17: streamgate.api.v1.Transcription
+	(*TranscriptionSettings)(nil),           // 18: streamgate.api.v1.TranscriptionSettings
 }
 var file_streamgate_api_v1_captions_proto_depIdxs = []int32{
 	7,  // 0: streamgate.api.v1.ListCaptionsRequest.fields:type_name -> google.protobuf.FieldMask
@@ -640,14 +652,24 @@ var file_streamgate_api_v1_captions_proto_depIdxs = []int32{
 	4,  // 8: streamgate.api.v1.CaptionsService.GetCaptions:input_type -> streamgate.api.v1.GetCaptionsRequest
 	5,  // 9: streamgate.api.v1.CaptionsService.SetCaptions:input_type -> streamgate.api.v1.SetCaptionsRequest
 	6,  // 10: streamgate.api.v1.CaptionsService.RemoveCaptions:input_type -> streamgate.api.v1.RemoveCaptionsRequest
-	1,  // 11: streamgate.api.v1.CaptionsService.ListCaptions:output_type -> streamgate.api.v1.ListCaptionsResponse
-	8,  // 12: streamgate.api.v1.CaptionsService.AddCaptions:output_type -> streamgate.api.v1.Captions
-	10, // 13: streamgate.api.v1.CaptionsService.ReadCaptions:output_type -> streamgate.api.v1.CaptionsReport
-	9,  // 14: streamgate.api.v1.CaptionsService.GetCaptions:output_type -> google.api.HttpBody
-	8,  // 15: streamgate.api.v1.CaptionsService.SetCaptions:output_type -> streamgate.api.v1.Captions
-	11, // 16: streamgate.api.v1.CaptionsService.RemoveCaptions:output_type -> google.protobuf.Empty
-	11, // [11:17] is the sub-list for method output_type
-	5,  // [5:11] is the sub-list for method input_type
+	10, // 11: streamgate.api.v1.CaptionsService.StartTranscription:input_type -> streamgate.api.v1.StartTranscriptionRequest
+	11, // 12: streamgate.api.v1.CaptionsService.GetTranscription:input_type -> streamgate.api.v1.GetTranscriptionRequest
+	12, // 13: streamgate.api.v1.CaptionsService.CancelTranscription:input_type -> streamgate.api.v1.CancelTranscriptionRequest
+	13, // 14: streamgate.api.v1.CaptionsService.GetTranscriptionSettings:input_type -> streamgate.api.v1.GetTranscriptionSettingsRequest
+	14, // 15: streamgate.api.v1.CaptionsService.SetTranscriptionSettings:input_type -> streamgate.api.v1.SetTranscriptionSettingsRequest
+	1,  // 16: streamgate.api.v1.CaptionsService.ListCaptions:output_type -> streamgate.api.v1.ListCaptionsResponse
+	8,  // 17: streamgate.api.v1.CaptionsService.AddCaptions:output_type -> streamgate.api.v1.Captions
+	15, // 18: streamgate.api.v1.CaptionsService.ReadCaptions:output_type -> streamgate.api.v1.CaptionsReport
+	9,  // 19: streamgate.api.v1.CaptionsService.GetCaptions:output_type -> google.api.HttpBody
+	8,  // 20: streamgate.api.v1.CaptionsService.SetCaptions:output_type -> streamgate.api.v1.Captions
+	16, // 21: streamgate.api.v1.CaptionsService.RemoveCaptions:output_type -> google.protobuf.Empty
+	17, // 22: streamgate.api.v1.CaptionsService.StartTranscription:output_type -> streamgate.api.v1.Transcription
+	17, // 23: streamgate.api.v1.CaptionsService.GetTranscription:output_type -> streamgate.api.v1.Transcription
+	16, // 24: streamgate.api.v1.CaptionsService.CancelTranscription:output_type -> google.protobuf.Empty
+	18, // 25: streamgate.api.v1.CaptionsService.GetTranscriptionSettings:output_type -> streamgate.api.v1.TranscriptionSettings
+	18, // 26: streamgate.api.v1.CaptionsService.SetTranscriptionSettings:output_type -> streamgate.api.v1.TranscriptionSettings
+	16, // [16:27] is the sub-list for method output_type
+	5,  // [5:16] is the sub-list for method input_type
 	5,  // [5:5] is the sub-list for extension type_name
 	5,  // [5:5] is the sub-list for extension extendee
 	0,  // [0:5] is the sub-list for field type_name
@@ -660,6 +682,7 @@ func file_streamgate_api_v1_captions_proto_init() {
 	}
 	file_streamgate_api_v1_captions_report_proto_init()
 	file_streamgate_api_v1_options_proto_init()
+	file_streamgate_api_v1_transcription_proto_init()
 	file_streamgate_api_v1_video_proto_init()
 	file_streamgate_api_v1_captions_proto_msgTypes[2].OneofWrappers = []any{}
 	file_streamgate_api_v1_captions_proto_msgTypes[3].OneofWrappers = []any{}

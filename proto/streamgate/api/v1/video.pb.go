@@ -801,7 +801,9 @@ type Captions struct {
 	// The video's file was replaced by one of another length, so the times may no longer fit.
 	NeedsReview *bool `protobuf:"varint,6,opt,name=needs_review,json=needsReview,proto3,oneof" json:"needs_review,omitempty"`
 	// How the file was read. Only the answer to a request with a file has it.
-	Read          *CaptionsReport `protobuf:"bytes,7,opt,name=read,proto3,oneof" json:"read,omitempty"`
+	Read *CaptionsReport `protobuf:"bytes,7,opt,name=read,proto3,oneof" json:"read,omitempty"`
+	// The track was generated from the sound, and nobody has changed its text. Its source is then upload.
+	Automatic     *bool `protobuf:"varint,8,opt,name=automatic,proto3,oneof" json:"automatic,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -883,6 +885,13 @@ func (x *Captions) GetRead() *CaptionsReport {
 		return x.Read
 	}
 	return nil
+}
+
+func (x *Captions) GetAutomatic() bool {
+	if x != nil && x.Automatic != nil {
+		return *x.Automatic
+	}
+	return false
 }
 
 // For which video a new file is prepared.
@@ -3596,7 +3605,7 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\aChapter\x12#\n" +
 	"\x05start\x18\x01 \x01(\x01B\r\x8a\xe7\x18\t)\x00\x00\x00\x00\x00\x00\x00\x00R\x05start\x12!\n" +
 	"\x05title\x18\x02 \x01(\tB\v\x8a\xe7\x18\a\n" +
-	"\x05TitleR\x05title\"\xc4\x02\n" +
+	"\x05TitleR\x05title\"\xf5\x02\n" +
 	"\bCaptions\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x1f\n" +
 	"\blanguage\x18\x02 \x01(\tH\x00R\blanguage\x88\x01\x01\x12\x19\n" +
@@ -3604,12 +3613,15 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\x06source\x18\x04 \x01(\tB\x11\x8a\xe7\x18\r\x12\vfile uploadR\x06source\x12\x1f\n" +
 	"\brevision\x18\x05 \x01(\tH\x02R\brevision\x88\x01\x01\x12&\n" +
 	"\fneeds_review\x18\x06 \x01(\bH\x03R\vneedsReview\x88\x01\x01\x12:\n" +
-	"\x04read\x18\a \x01(\v2!.streamgate.api.v1.CaptionsReportH\x04R\x04read\x88\x01\x01B\v\n" +
+	"\x04read\x18\a \x01(\v2!.streamgate.api.v1.CaptionsReportH\x04R\x04read\x88\x01\x01\x12!\n" +
+	"\tautomatic\x18\b \x01(\bH\x05R\tautomatic\x88\x01\x01B\v\n" +
 	"\t_languageB\b\n" +
 	"\x06_labelB\v\n" +
 	"\t_revisionB\x0f\n" +
 	"\r_needs_reviewB\a\n" +
-	"\x05_read\"\x98\x01\n" +
+	"\x05_readB\f\n" +
+	"\n" +
+	"_automatic\"\x98\x01\n" +
 	"\bReplaces\x12\x14\n" +
 	"\x05video\x18\x01 \x01(\tR\x05video\x12\x10\n" +
 	"\x03cut\x18\x02 \x01(\x05R\x03cut\x12(\n" +
