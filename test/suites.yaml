@@ -478,6 +478,13 @@ suites:
     machine: idle
     run: go test -vet=off -parallel 8 -count=1 -v ./test/interop/cdn
 
+  - name: test-captions
+    about: real speech, recognised by pocketsphinx, becomes captions in which a viewer finds a word; a minute
+    tier: test-all
+    needs: *browser
+    machine: shared
+    run: test/browser/speech/run.sh
+
   - name: test-tus
     about: test the upload server with tus-js-client
     tier: test-all
@@ -790,7 +797,7 @@ benchmarks:
     run: test/bench/run.sh viewers -n ${N:-10000} $FLAGS
 
   - name: bench-scale
-    about: cost of 100 simulated edges with 100,000 sessions at one origin and one watcher, embedded and with PostgreSQL; FLAGS="-edges 10 -sessions 10000", FLAGS=-premiere
+    about: cost of 100 simulated edges with 100,000 sessions at one origin and one watcher, embedded and with PostgreSQL; FLAGS="-edges 10 -sessions 10000", FLAGS=-premiere, FLAGS=-show, FLAGS="-closed 3000000"
     needs: [setup, build]
     run: test/bench/run.sh scale $FLAGS
 
@@ -802,6 +809,11 @@ benchmarks:
     about: time and CPU time of a lecture of three hours and a minute of 1080p, compared with one ffmpeg run, and the speed of several workers; FLAGS="-lecture 30m", "-only workers"
     needs: [setup, build]
     run: test/bench/run.sh transcode $FLAGS
+
+  - name: bench-captions
+    about: an origin's memory while it generates the captions of 18 minutes and of three hours; FLAGS="-long 1h"
+    needs: [setup, build]
+    run: test/bench/run.sh captions $FLAGS
 
   - name: bench-setup
     about: peak memory of a site on one server that transcodes 1080p while 50 viewers watch; 8 minutes; PGO=off or REUSE=yes

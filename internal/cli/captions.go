@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/streamgate/streamgate/internal/cli/kit"
+	"github.com/streamgate/streamgate/internal/cli/transcribe"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/model"
 )
@@ -27,10 +28,6 @@ The command prints the id of the new track. On standard error, it says what it r
 it left out or changed. 'streamgate captions check' says the same without saving anything.`,
 			Example: "  streamgate captions add hd2k4... german.srt --language de\n  streamgate captions add hd2k4... signs.vtt --language en --label 'English, signs only'"}, "POST", "/v1/videos/%s/captions"),
 		captionsCheckCmd(d, api),
-		captionsGenerateCmd(d, api),
-		captionsStatusCmd(d, api),
-		kit.RemoveCmd(api, "cancel VIDEO", "Stop generating a video's captions", "  streamgate captions cancel hd2k4...", transcriptionPath),
-		captionsAutoCmd(d, api),
 		captionsChangeCmd(d, api, &cobra.Command{Use: "set VIDEO CAPTIONS [FILE]", Short: "Replace captions, or change their language or label", Args: cobra.RangeArgs(2, 3),
 			Example: "  streamgate captions set hd2k4... 4f7q2mzt corrected.vtt\n  streamgate captions set hd2k4... 4f7q2mzt --label English\n  streamgate captions set hd2k4... 4f7q2mzt --reviewed"}, "PUT", "/v1/videos/%s/captions/%s"),
 		&cobra.Command{Use: "save VIDEO CAPTIONS", Short: "Print captions as WebVTT", Args: cobra.ExactArgs(2), Example: "  streamgate captions save hd2k4... 4f7q2mzt > english.vtt",
@@ -46,6 +43,7 @@ it left out or changed. 'streamgate captions check' says the same without saving
 				})
 			}},
 		kit.RemoveCmd(api, "delete VIDEO CAPTIONS", "Remove captions from a video", "  streamgate captions delete hd2k4... 4f7q2mzt", "/v1/videos/%s/captions/%s"))
+	parent.AddCommand(transcribe.Commands(d.Out, d.Err, api)...)
 	return parent
 }
 

@@ -52,7 +52,6 @@ func (s *Server) accountRoutes() []rest.Route {
 		{Pattern: "GET /v1/videos/{video}/captions/{captions}", Scope: account.VideosRead, Handle: s.getCaptions},
 		{Pattern: "PUT /v1/videos/{video}/captions/{captions}", Scope: account.VideosWrite, Handle: s.putCaptions, Action: "captions.set", Stream: true},
 		{Pattern: "DELETE /v1/videos/{video}/captions/{captions}", Scope: account.VideosWrite, Handle: s.deleteCaptions, Action: "captions.remove"},
-		// videos_transcription.go
 		{Pattern: "GET /v1/transcription", Scope: account.VideosRead, Handle: s.getTranscriptionSettings},
 		{Pattern: "PUT /v1/transcription", Scope: account.VideosWrite, Handle: s.putTranscriptionSettings, Action: "transcription.setForAll"},
 		{Pattern: "POST /v1/videos/{video}/transcription", Scope: account.VideosWrite, Handle: s.startTranscription, Action: "transcription.start"},

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs a benchmark of this folder that starts nodes (cache, download, edge, fanout, home, live,
+# Runs a benchmark of this folder that starts nodes (cache, captions, download, edge, fanout, home, live,
 # networks, playback, premiere, recheck, scale, transcode, viewers) in its own network and process namespaces:
 # whatever it starts ends with it. Needs root.
 set -euo pipefail

@@ -2,7 +2,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readdir } from 'node:fs/promises';
-import { basename } from 'node:path';
 import { startDemo } from './demo.mjs';
 import { main } from './tiers.mjs';
 
@@ -55,5 +54,5 @@ async function run(file) {
 }
 
 for (const file of chosen.length > 0 ? chosen : all) {
-  if (!stopped) await run(basename(file));
+  if (!stopped) await run(file.replace(/^.*browser\//, ''));
 }

@@ -208,4 +208,7 @@ func (c *cluster) measurePurge(edge *harness.Node) {
 
 	fmt.Printf("%d requests around a purge take %.1f ms (p50), %.1f (p99.9), at most %.1f (aim %.0f)\n",
 		len(took), stats.Quantile(took, .5), stats.Quantile(took, .999), slices.Max(took), maxWaitMS)
+	if slices.Max(took) > maxWaitMS {
+		c.t.Error("a request had to wait")
+	}
 }

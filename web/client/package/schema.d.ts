@@ -7855,7 +7855,7 @@ export interface components {
             /** @description The id of the track. It is missing if none was added; the notes then say why. */
             captions?: string;
             /** @description What was left out. */
-            notes: string[];
+            notes?: string[];
         };
         /** @description Whether and where captions are generated. */
         TranscriptionSettings: {

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { lineAt, linesOf } from '../src/transcript/lines';
+import { lineAt, linesOf, timeOfWord } from '../src/transcript/lines';
 import { Search } from '../src/transcript/search';
 
 const vtt = (...cues: string[]): string => `WEBVTT\n\n${cues.join('\n\n')}\n`;
 
 /** The lines with each match in brackets. */
 function marked(texts: string[], query: string): string[] {
-  const search = new Search(texts.map((text, start) => ({ start, text })));
+  const search = new Search(texts.map((text, start) => ({ start, end: start + 1, text })));
   const matches = search.find(query);
   return texts.map((_, line) =>
     search
@@ -23,8 +23,8 @@ it('lines are in order, without those that have no text', () => {
     '00:00:03.000 --> 00:00:04.000\n<i> </i>',
   );
   expect(linesOf(track)).toEqual([
-    { start: 1, text: 'Two rows' },
-    { start: 3602.5, text: 'Later' },
+    { start: 1, end: 2, text: 'Two rows' },
+    { start: 3602.5, end: 3604, text: 'Later' },
   ]);
   expect(linesOf('WEBVTT\n')).toEqual([]);
 });
@@ -35,11 +35,11 @@ it.each([
   ['<ruby>東<rt>とう</rt></ruby><ruby>京<rt>きょう</rt></ruby>', '東京'],
   ['cafe\u0301', 'café'],
 ])('the payload %s reads %s', (payload, text) => {
-  expect(linesOf(vtt(`00:00:00.000 --> 00:00:01.000\n${payload}`))).toEqual([{ start: 0, text }]);
+  expect(linesOf(vtt(`00:00:00.000 --> 00:00:01.000\n${payload}`))).toEqual([{ start: 0, end: 1, text }]);
 });
 
 it('the current line is the last one that has begun', () => {
-  const lines = [1, 2, 9].map((start) => ({ start, text: 'x' }));
+  const lines = [1, 2, 9].map((start) => ({ start, end: start + 1, text: 'x' }));
   expect([0, 1, 1.999, 8, 100].map((seconds) => lineAt(lines, seconds))).toEqual([-1, 0, 1, 1, 2]);
 });
 
@@ -77,6 +77,11 @@ it.each([
 });
 
 it('a match counts once, for the line in which it begins', () => {
-  const search = new Search(['a b', 'a', 'b a b'].map((text, start) => ({ start, text })));
+  const search = new Search(['a b', 'a', 'b a b'].map((text, start) => ({ start, end: start + 1, text })));
   expect(search.find('a b').map((match) => match.line)).toEqual([0, 1, 2]);
+});
+
+it('a word is played from just before its share of the line, and never from before the line', () => {
+  const line = { start: 10, end: 16, text: 'twelve chars' };
+  expect([0, 6].map((offset) => timeOfWord(line, offset))).toEqual([10, 12.5]);
 });

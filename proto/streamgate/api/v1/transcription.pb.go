@@ -454,7 +454,7 @@ var File_streamgate_api_v1_transcription_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_transcription_proto_rawDesc = "" +
 	"\n" +
-	"%streamgate/api/v1/transcription.proto\x12\x11streamgate.api.v1\x1a\x1fgoogle/api/field_behavior.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xa6\x03\n" +
+	"%streamgate/api/v1/transcription.proto\x12\x11streamgate.api.v1\x1a\x1fgoogle/api/field_behavior.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xa8\x03\n" +
 	"\rTranscription\x127\n" +
 	"\x05state\x18\x01 \x01(\tB!\x8a\xe7\x18\x1d\x12\x1bwaiting running failed doneR\x05state\x12\x1a\n" +
 	"\blanguage\x18\x02 \x01(\tR\blanguage\x12=\n" +
@@ -463,8 +463,8 @@ const file_streamgate_api_v1_transcription_proto_rawDesc = "" +
 	"\rtotal_seconds\x18\x05 \x01(\x05R\ftotalSeconds\x12\x1b\n" +
 	"\x06reason\x18\x06 \x01(\tH\x00R\x06reason\x88\x01\x01\x12:\n" +
 	"\bretry_at\x18\a \x01(\v2\x1a.google.protobuf.TimestampH\x01R\aretryAt\x88\x01\x01\x12\x1f\n" +
-	"\bcaptions\x18\b \x01(\tH\x02R\bcaptions\x88\x01\x01\x12\x1a\n" +
-	"\x05notes\x18\t \x03(\tB\x04\xe2A\x01\x01R\x05notesB\t\n" +
+	"\bcaptions\x18\b \x01(\tH\x02R\bcaptions\x88\x01\x01\x12\x1c\n" +
+	"\x05notes\x18\t \x03(\tB\x06\x8a\xe7\x18\x02h\x01R\x05notesB\t\n" +
 	"\a_reasonB\v\n" +
 	"\t_retry_atB\v\n" +
 	"\t_captions\"\xc9\x01\n" +

@@ -3,6 +3,7 @@ import { cuesOf } from '../bar/captions';
 
 export interface Line {
   start: number; // seconds
+  end: number;
   text: string;
 }
 
@@ -12,7 +13,7 @@ const entities: Record<string, string> = { '&amp;': '&', '&lt;': '<', '&gt;': '>
 /** Reads a whole text track. The lines are in the order of their starts. */
 export function linesOf(vtt: string): Line[] {
   return cuesOf(vtt)
-    .map((cue) => ({ start: cue.from, text: plain(cue.text) }))
+    .map((cue) => ({ start: cue.from, end: cue.to, text: plain(cue.text) }))
     .filter((line) => line.text !== '')
     .sort((a, b) => a.start - b.start);
 }
@@ -26,6 +27,13 @@ function plain(payload: string): string {
     .trim()
     .normalize();
 }
+
+/** How much earlier than its estimate a word is played from, so that it is heard whole. */
+const wordLead = 0.5; // seconds
+
+/** When to play a line from, to hear the word that begins at an offset in its text. Captions have no times for words. */
+export const timeOfWord = ({ start, end, text }: Line, offset: number): number =>
+  Math.max(start, start + ((end - start) * offset) / text.length - wordLead);
 
 /** The index of the first item that passes a test which all later ones pass too; the length if none does. */
 export function firstWhere<T>(items: readonly T[], passes: (item: T) => boolean): number {

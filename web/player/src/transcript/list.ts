@@ -2,7 +2,7 @@
 import { t } from '../lang';
 import { clock } from '../text/clock';
 import { make } from '../ui/dom';
-import { type Line, lineAt } from './lines';
+import { type Line, lineAt, timeOfWord } from './lines';
 import { Rows } from './rows';
 
 /** How many lines each key moves. */
@@ -33,7 +33,7 @@ export class LineList {
     private readonly seek: (seconds: number) => void,
   ) {
     this.rows = new Rows(this.element, lines.length, (line) => this.makeRow(line));
-    this.element.onclick = (e) => this.play(lineOf(e));
+    this.element.onclick = (e) => this.play(lineOf(e), e.target as Element);
     this.element.onkeydown = (e) => this.keyPressed(e);
     this.element.onscroll = () => {
       this.noteScrolling();
@@ -110,13 +110,20 @@ export class LineList {
     if (this.element.scrollTop !== this.placed.top && this.size === this.placed.size) this.follow(false);
   }
 
-  private play(line: number): void {
-    const start = this.lines[line]?.start;
-    if (start === undefined) return;
+  /** Plays a line from its start, or from a match in it. */
+  private play(line: number, pressed: Element): void {
+    const row = this.rows.at(line);
+    if (!row) return;
+
+    const match = pressed.closest('mark') ?? row.querySelector('mark[data-selected]') ?? row.querySelector('mark');
+    let offset = 0;
+    for (let before = match?.previousSibling; before; before = before.previousSibling)
+      offset += before.textContent?.length ?? 0;
+    const time = timeOfWord(this.lines[line] as Line, offset);
 
     this.moveTabStop(line);
-    this.seek(start);
-    this.showTime(start);
+    this.seek(time);
+    this.showTime(time);
     this.follow(true);
   }
 

@@ -1,1 +1,0 @@
-export{t as SetupPage}from"./page-DZ4w9qHP.js";

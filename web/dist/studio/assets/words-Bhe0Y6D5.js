@@ -1,1 +1,0 @@
-import{fr as e}from"./frame-C0Rwjjbz.js";var t=t=>/^[a-z]+ /.test(t)?e(t):t;export{t};

@@ -1,0 +1,1 @@
+import{fr as e}from"./frame-DqVWcHVC.js";var t=t=>/^[a-z]+ /.test(t)?e(t):t;export{t};
