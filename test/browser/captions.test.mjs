@@ -45,6 +45,8 @@ test('a file is shown as it is read before it is saved, and can be downloaded', 
   await section.getByText('1 caption, 0:01–0:02 · SubRip · WINDOWS-1253').waitFor();
   await section.getByRole('list', { name: 'The first captions' }).getByText('Καλημέρα φίλοι Set<T>').waitFor();
   await section.getByText('Line 6: The times cannot be read').waitFor();
+  await section.getByRole('link', { name: 'transcription server' }).waitFor(); // this site has none
+  assert.equal(await section.getByRole('button', { name: 'Generate captions' }).count(), 0);
   await studio.review('draft', section);
   await section.getByLabel('Language').selectOption('en');
   await section.getByRole('alert').getByText('choose the language').waitFor();

@@ -26,7 +26,7 @@ const demoPorts = 41; // a demo uses BASE to BASE+40
 
 /**
  * Starts `streamgate demo --json` on reserved ports, with a copy of the prepared series or with `films`.
- * `variables` are added to its environment.
+ * `variables` are added to its environment. SPARE_PORT in their values stands for `sparePort`.
  * `sparePort` is reserved too, for a server that must know its port before it starts.
  */
 export async function startDemo(films = [], variables = {}) {
@@ -34,7 +34,11 @@ export async function startDemo(films = [], variables = {}) {
   const copy = films.length === 0 ? await copyDemo(base) : undefined;
   const content = copy ? ['--data', copy] : films;
   const args = ['demo', '--json', '--no-browser', '--episodes', episodes, '--ports', String(base), ...content];
-  const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'inherit'], env: { ...distantProvider, ...process.env, ...variables } });
+  const sparePort = base + demoPorts;
+  const env = { ...distantProvider, ...process.env };
+  for (const [name, value] of Object.entries(variables)) env[name] = value.replace('SPARE_PORT', sparePort);
+
+  const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'inherit'], env });
   const ended = new Promise((done) => child.on('exit', (code, signal) => done(code ?? signal)));
   void ended.then(release);
   if (copy) void ended.then(() => rm(copy, { recursive: true, maxRetries: 3 }));
@@ -47,7 +51,7 @@ export async function startDemo(films = [], variables = {}) {
       ended.then((how) => Promise.reject(new Error(`the demo ended (${how}) before it was ready`))),
       late.then(() => Promise.reject(new Error(`the demo was not ready within ${readyBound} ms`))),
     ]);
-    return { facts: JSON.parse(line), sparePort: base + demoPorts, stop: () => stop(child, ended) };
+    return { facts: JSON.parse(line), sparePort, stop: () => stop(child, ended) };
   } catch (e) {
     await stop(child, ended);
     throw e;

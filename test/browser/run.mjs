@@ -13,6 +13,7 @@ const withMain = ['revocation.test.mjs', 'embed.test.mjs', 'studio.test.mjs'];
 // The settings of a file's demo.
 const variables = {
   'buying.test.mjs': { STREAMGATE_DEVCHAIN_BLOCK_TIME: '2s' },
+  'generatedcaptions.test.mjs': { STREAMGATE_ORIGIN_TRANSCRIPTION_URL: 'http://127.0.0.1:SPARE_PORT/inference' },
   'newcomer.test.mjs': { STREAMGATE_DEVCHAIN_BLOCK_TIME: '1s' },
   'outage.test.mjs': { STREAMGATE_EDGE_ORIGIN_GRACE: '2s' },
   'plans.test.mjs': { STREAMGATE_DEVCHAIN_PROVIDER_DELAY: '300ms' },

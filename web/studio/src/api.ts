@@ -36,7 +36,7 @@ interface Options {
   headers?: Record<string, string>;
 }
 
-/** Sends a request with a JSON body, or with a file, and returns the JSON of the answer. A cookie says who asks, or `token`. */
+/** Sends a request with a JSON body, or with a file, and returns the answer's JSON or WebVTT. A cookie says who asks, or `token`. */
 export async function call<T>(method: string, path: string, body?: unknown, options: Options = {}): Promise<T> {
   const { signal, token, headers } = options;
   const file = body instanceof Blob;
@@ -55,7 +55,9 @@ export async function call<T>(method: string, path: string, body?: unknown, opti
     throw p;
   }
   const text = await resp.text();
-  return (text && resp.headers.get('content-type')?.includes('json') ? JSON.parse(text) : undefined) as T;
+  const type = resp.headers.get('content-type') ?? '';
+  if (type.startsWith('text/vtt')) return text as T;
+  return (text && type.includes('json') ? JSON.parse(text) : undefined) as T;
 }
 
 async function problemOf(resp: Response): Promise<Problem> {

@@ -14,7 +14,12 @@ export interface Caption {
   source?: string; // 'file' if the track was in the video's file
   /** The video's file was replaced by one of another length. */
   needs_review?: boolean;
+  /** It was generated from the sound, and nobody has corrected it. */
+  automatic?: boolean;
 }
+
+export type Transcription = Schemas['Transcription'];
+export type TranscriptionSettings = Schemas['TranscriptionSettings'];
 
 /**
  * The members of a video that the studio requests, and therefore the only ones in its type. A whole video has the list

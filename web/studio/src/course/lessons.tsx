@@ -2,6 +2,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { list } from '../format';
+import { NewVideosNote, useTranscriptionSettings } from '../captions/server';
 import { t } from '../lang';
 import { Fault } from '../ui/bits';
 import { Choose, DropAnywhere } from '../ui/files';
@@ -17,6 +18,7 @@ import { Step } from './step';
 
 export function Lessons(editor: Editor): JSX.Element {
   const { lessons, changes, ensureSeries, save, reload } = editor;
+  const transcription = useTranscriptionSettings().data;
   const [options, setOptions] = useState<Options>({ sound: '', trace: false });
   const [isPicking, setPicking] = useState(false);
   const [leftOut, setLeftOut] = useState<string[]>([]);
@@ -51,6 +53,7 @@ export function Lessons(editor: Editor): JSX.Element {
           </button>
         </p>
       </div>
+      <NewVideosNote settings={transcription} />
       {leftOut.length > 0 && (
         <p class="note" role="status">
           {t('Not added, because a lesson has the same name: {names}', { names: list(leftOut) })}

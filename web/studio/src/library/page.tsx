@@ -3,6 +3,7 @@ import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { EmptyState, Skeleton, Failed, Fault } from '../ui/bits';
 import { Choose, DropAnywhere } from '../ui/files';
+import { NewVideosNote, useTranscriptionSettings } from '../captions/server';
 import { limit } from '../format';
 import { t } from '../lang';
 import type { Activity } from '../activity/events';
@@ -123,11 +124,13 @@ function SelectAll({ videos, picked, pick }: { videos: Video[]; picked: Video[];
 /** Says that files can be dropped, and how large they may be. */
 function Drop({ take }: { take: (files: File[]) => void }): JSX.Element {
   const limits = useLoad<{ max_bytes: number }>('/v1/formats');
+  const transcription = useTranscriptionSettings().data;
   return (
     <div class="drop">
       <p>
         <b>{t('Drop a video anywhere on this page')}</b>{' '}
         <span class="note">{limits.data && `${t('Any format, up to {size}.', { size: limit(limits.data.max_bytes) })} `}{t('An interrupted upload resumes by itself.')}</span>
+        <NewVideosNote settings={transcription} />
       </p>
       <Choose many class="main" chosen={take}>{t('Choose a file')}</Choose>
     </div>

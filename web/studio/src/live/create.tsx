@@ -7,6 +7,7 @@ import { t } from '../lang';
 import { go, to } from '../route';
 import { useUnsaved } from '../saving/unsaved';
 import { type Gate, type Video, videoPath } from '../types';
+import { NewVideosNote, useTranscriptionSettings } from '../captions/server';
 import { Failed, Fault, Skeleton } from '../ui/bits';
 import { useAct, useLoad } from '../use';
 import { setGate } from '../video/actions';
@@ -20,6 +21,7 @@ export function NewShow({ after }: { after: string }): JSX.Element {
   const { data: earlier, error, reload } = useLoad<Video>(after ? videoPath(after) : null);
   const [show, setShow] = useState<Show>();
   const act = useAct();
+  const transcription = useTranscriptionSettings().data;
   if (after && !earlier) return error ? <Failed error={error} again={reload} /> : <Skeleton rows={3} />;
   const made = (created: Show): void => (earlier?.gate ? go(to('video', created.id), true) : setShow(created));
   const admit = (id: string, gate: Gate): void =>
@@ -33,6 +35,7 @@ export function NewShow({ after }: { after: string }): JSX.Element {
           </p>
           <h1>{show?.title ?? (earlier ? t('Schedule the next show') : t('New live show'))}</h1>
           <p>{t('You send it from OBS or another encoder. Afterwards, the same link plays its recording.')}</p>
+          <NewVideosNote settings={transcription} />
         </div>
       </div>
       {show ? (

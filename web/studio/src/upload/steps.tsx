@@ -7,6 +7,7 @@ import { FromAddress } from './address';
 import { CancelUpload } from './cancel';
 import { Continue } from './continue';
 import { Choose, DropAnywhere } from '../ui/files';
+import { NewVideosNote, sendsNewVideosAway, useTranscriptionSettings } from '../captions/server';
 import { limit } from '../format';
 import { ChooseWho } from '../gate/choose';
 import { useCount } from '../gate/count';
@@ -36,6 +37,7 @@ function Step({ n, title, children, sign = '', done, later }: { n: number; title
 /** The first page of a studio without videos. */
 export function Welcome(): JSX.Element {
   const limits = useLoad<{ max_bytes: number }>('/v1/formats');
+  const transcription = useTranscriptionSettings().data;
   const [options, setOptions] = useState<Options>({ sound: '', trace: false });
   const take = (files: File[]): void =>
     void send(files, { metadata: metadataOf(options) }).then((video) => video && files.length === 1 && go(to('new', video)));
@@ -48,7 +50,11 @@ export function Welcome(): JSX.Element {
           <b>{t('Drop it here')}</b>
           <span class="soft">{t('or')}</span>
           <Choose many class="main" chosen={take}>{t('Choose a file')}</Choose>
-          <span class="note">{limits.data ? t('Any format, up to {size}.', { size: limit(limits.data.max_bytes) }) : t('Any format.')} {t('It stays on your own server.')}</span>
+          <span class="note">
+            {limits.data ? t('Any format, up to {size}.', { size: limit(limits.data.max_bytes) }) : t('Any format.')}{' '}
+            {!sendsNewVideosAway(transcription) && t('It stays on your own server.')}
+          </span>
+          <NewVideosNote settings={transcription} />
         </div>
         <UploadOptions value={options} set={setOptions} />
         <FromAddress options={options} made={(video) => go(to('new', video))} />

@@ -169,7 +169,7 @@ export function CaptionDraft({ path, file, track, all, busy, save, cancel }: Pro
 }
 
 /** A caption as the player shows it. The browser's WebVTT parser makes only text and styles of a payload. */
-function CueText({ payload, language }: { payload: string; language: string }): JSX.Element {
+export function CueText({ payload, language }: { payload: string; language: string }): JSX.Element {
   const span = useRef<HTMLSpanElement>(null);
   useEffect(() => span.current?.replaceChildren(new VTTCue(0, 1, payload).getCueAsHTML()), [payload]);
   return <span ref={span} dir="auto" lang={language} />;

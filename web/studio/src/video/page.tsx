@@ -98,7 +98,7 @@ function Page({ video: v, set, reload }: { video: Video; set: (v: Video) => void
         <div class="form">
           {may && <About {...part} />}
           {may && (live || prepared(v)) && <PosterChoice {...part} />}
-          {may && !live && prepared(v) && <Captions {...part} />}
+          {may && <Captions {...part} />}
           {may && !live && prepared(v) && <Chapters {...part} />}
           {may && !live && prepared(v) && <Trim {...part} />}
           {may && wantsTrailer && <VideoTrailer {...part} />}
