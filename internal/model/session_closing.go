@@ -81,8 +81,8 @@ type ClosingCursor struct {
 type ClosingPage struct {
 	Closings []Closing     `json:"closings"`
 	Next     ClosingCursor `json:"next"`
-	// Listed continues the list, on a page whose Closings are news.
-	Listed PackedClosings `json:"listed,omitempty"`
+	// Packed has further closings. Only an edge whose cursor has Last gets any.
+	Packed PackedClosings `json:"packed,omitempty"`
 	// LoginSeconds is how long after signing in a viewer can get keys from the origin. Origins of
 	// earlier releases do not tell.
 	LoginSeconds int64 `json:"login_seconds,omitempty"`

@@ -65,7 +65,7 @@ func (c *Catalog) LongList(ctx context.Context, at model.ClosingCursor) (model.C
 	}
 
 	page.Next.Generation = c.closings.Generation()
-	page.Next.From, err = c.scanClosings(at.From, packedPerPage, func(cl model.Closing) { page.Listed = page.Listed.Append(cl) })
+	page.Next.From, err = c.scanClosings(at.From, packedPerPage, func(cl model.Closing) { page.Packed = page.Packed.Append(cl) })
 	return page, err
 }
 

@@ -212,7 +212,7 @@ func TestLongListHasEveryClosingAndTheNews(t *testing.T) {
 		for _, cl := range page.Closings {
 			add(cl)
 		}
-		if err := page.Listed.Each(add); err != nil || page.Next.From == "" {
+		if err := page.Packed.Each(add); err != nil || page.Next.From == "" {
 			break
 		}
 		page, err = c.LongList(t.Context(), page.Next)

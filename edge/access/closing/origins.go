@@ -106,8 +106,9 @@ func (b *Registry) follow(ctx context.Context, origin model.Node) {
 	for ctx.Err() == nil {
 		asked := time.Now()
 		page, err := b.origins.Closings(ctx, origin, cursor)
+		var n int
 		if err == nil {
-			err = b.learnPage(page)
+			n, err = b.learnPage(page)
 		}
 
 		switch {
@@ -124,7 +125,7 @@ func (b *Registry) follow(ctx context.Context, origin model.Node) {
 				b.progress(origin.Name, cursor)
 			}
 			pauses = backoffFrom(firstPause)
-			if n := len(page.Closings); cursor.From == "" && n > 0 && n < model.MaxClosings/2 { // more may wait behind a long page
+			if cursor.From == "" && n > 0 && n < model.MaxClosings/2 { // more may wait behind a long page
 				pause(ctx, readInterval-time.Since(asked))
 			}
 			continue
@@ -140,11 +141,17 @@ func (b *Registry) follow(ctx context.Context, origin model.Node) {
 	}
 }
 
-func (b *Registry) learnPage(page model.ClosingPage) error {
+// learnPage returns how many closings a page has.
+func (b *Registry) learnPage(page model.ClosingPage) (n int, err error) {
 	for _, c := range page.Closings {
 		b.learn(c)
 	}
-	return page.Listed.Each(b.learn)
+
+	err = page.Packed.Each(func(c model.Closing) {
+		b.learn(c)
+		n++
+	})
+	return n + len(page.Closings), err
 }
 
 // place is how far the closings of an origin were read.

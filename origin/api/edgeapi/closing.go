@@ -47,7 +47,7 @@ func (s *Server) getClosings(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return s.sendClosings(w, page)
+	return s.sendClosings(w, after, page)
 }
 
 // getLongList answers GET /facts/closings, with the same query, for an edge that is in the middle of the list.
@@ -61,10 +61,19 @@ func (s *Server) getLongList(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return s.sendClosings(w, page)
+	return s.sendClosings(w, at, page)
 }
 
-func (s *Server) sendClosings(w http.ResponseWriter, page model.ClosingPage) error {
+// sendClosings packs the page for an edge whose cursor shows that it can read that. Every edge gets every closing, so
+// at a million viewers their JSON would take half of a gigabit link.
+func (s *Server) sendClosings(w http.ResponseWriter, after model.ClosingCursor, page model.ClosingPage) error {
+	if after.Last != "" {
+		for _, c := range page.Closings {
+			page.Packed = page.Packed.Append(c)
+		}
+		page.Closings = nil
+	}
+
 	page.LoginSeconds = int64(s.cfg.LoginTTL.Seconds())
 	return rest.Send(w, http.StatusOK, page)
 }
