@@ -49,7 +49,8 @@ function keys(where: EventTarget, { video, frame }: Screen, playing: () => boole
   const pressed = (e: KeyboardEvent): void => {
     const target = e.composedPath()[0] as HTMLElement;
     if (e.ctrlKey || e.metaKey || e.altKey || !playing()) return;
-    if (target.closest('input, select, textarea, button, summary, a') && e.key !== 'f' && e.key !== 'm') return;
+    if (target.closest('input:not([type=range]), select, textarea')) return;
+    if (target.closest('input, button, summary, a') && e.key !== 'f' && e.key !== 'm') return;
     if (act(video, frame, e.key, target === video && video.controls)) e.preventDefault();
   };
   where.addEventListener('keydown', pressed as EventListener, { signal });

@@ -37,7 +37,6 @@ export class Panel {
     const { store, screen } = this.parts;
     this.note.before(this.choice);
     this.note.after(this.body);
-    this.choice.onkeydown = (e) => e.stopPropagation(); // f selects French, not full screen
     this.choice.onchange = () => {
       this.chosen = this.choice.selectedOptions[0]?.text;
       void this.load();
@@ -143,7 +142,7 @@ export class Panel {
     const focused = document.activeElement;
     const losesFocus = this.body.contains(focused) || (focused === this.choice && state.phase === 'empty');
     if (losesFocus) this.details.querySelector('summary')?.focus({ preventScroll: true });
-    this.choice.hidden = state.phase === 'empty' || this.tracks.length < 2;
+    this.choice.hidden = state.phase === 'empty'; // even a single track's name says whether it is automatic
     this.body.replaceChildren(...content);
   }
 }

@@ -50,7 +50,6 @@ export function searchBar(search: Search, list: LineList): HTMLElement {
     select(0);
   };
   field.onkeydown = (e) => {
-    e.stopPropagation(); // the player's shortcuts f and m also work in fields
     if (e.key === 'Enter' && !e.isComposing) step(e.shiftKey ? -1 : 1);
   };
   return make('div', { role: 'search' }, field, count, ...buttons);
