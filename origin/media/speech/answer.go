@@ -80,7 +80,7 @@ func readAnswer(body []byte, p Piece) ([]Passage, error) {
 	var passages []Passage
 	var heard time.Duration // the end of the last passage
 	sound := p.loudness()
-	for _, s := range a.Segments {
+	for _, s := range rejoined(a.Segments) {
 		switch {
 		case s.Start == nil || s.End == nil || s.Text == nil:
 			return nil, &Refusal{Reason: "a segment in the transcription server's answer lacks its start, end or text"}
@@ -99,6 +99,26 @@ func readAnswer(body []byte, p Piece) ([]Passage, error) {
 		passages = append(passages, passage)
 	}
 	return passages, nil
+}
+
+// rejoined undoes whisper.cpp's wrapping of segments within a word. Each word of its text begins with a space.
+func rejoined(segments []segment) (out []segment) {
+	for _, s := range segments {
+		isComplete := s.Text != nil && s.End != nil
+		if len(out) == 0 || !isComplete || strings.HasPrefix(*s.Text, " ") {
+			out = append(out, s)
+			continue
+		}
+
+		last := &out[len(out)-1]
+		if last.Text == nil || !strings.HasPrefix(*last.Text, " ") {
+			out = append(out, s)
+			continue
+		}
+		last.Text, last.End = new(*last.Text+*s.Text), s.End
+		last.Words = append(last.Words, s.Words...)
+	}
+	return out
 }
 
 func (s segment) isNoSpeech() bool {

@@ -23,7 +23,9 @@ const (
 	wholeSentence = 16
 	// stuckAfter is how often in a row a line must come to count as a model's loop.
 	stuckAfter = 4
-	maxNotes   = 20
+	// longestLine is over how many segments a server may spread that line.
+	longestLine = 3
+	maxNotes    = 20
 )
 
 // Cues makes the captions of a whole video. The notes say what was left out, and quote nothing.
@@ -52,24 +54,39 @@ func Cues(passages []Passage) (cues []caption.Cue, notes []string) {
 }
 
 func withoutLoops(all []Passage) (kept []Passage, notes []string) {
-	for len(all) > 0 {
-		n := 1
-		for n < len(all) && essence(all[n].Text) == essence(all[0].Text) {
-			n++
-		}
+	texts := make([]string, len(all))
+	for i, p := range all {
+		texts[i] = essence(p.Text)
+	}
 
+	for i := 0; i < len(all); {
+		n, times := loopAt(texts[i:])
 		switch {
-		case n < stuckAfter:
-			kept = append(kept, all[:n]...)
+		case n == 0:
+			kept, n = append(kept, all[i]), 1
 		case len(notes) < maxNotes:
 			notes = append(notes, fmt.Sprintf("from %s to %s, one line came %d times in a row and was left out: check that part",
-				clock(all[0].From), clock(all[n-1].To), n))
+				clock(all[i].From), clock(all[i+n-1].To), times))
 		case len(notes) == maxNotes:
 			notes = append(notes, "later lines that repeat were left out too")
 		}
-		all = all[n:]
+		i += n
 	}
 	return kept, notes
+}
+
+// loopAt returns how many of the first texts are one line that repeats, and how often; 0 if none does.
+func loopAt(texts []string) (n, times int) {
+	for period := 1; period <= longestLine; period++ {
+		n = period
+		for n < len(texts) && texts[n] == texts[n-period] {
+			n++
+		}
+		if times = n / period; times >= stuckAfter {
+			return times * period, times
+		}
+	}
+	return 0, 0
 }
 
 // essence is a text without case, spaces and punctuation.

@@ -1,6 +1,7 @@
 package speech
 
 import (
+	"fmt"
 	"html"
 	"slices"
 	"strings"
@@ -48,6 +49,18 @@ func TestALineThatRepeatsIsLeftOutAndReported(t *testing.T) {
 	cues, notes := Cues(passages)
 	if len(cues) != 5 || cues[4].Text != "Done." || len(notes) != 1 || !strings.HasPrefix(notes[0], "from 0:04:00 to 0:08:01, one line came 5 times") {
 		t.Errorf("cues %v, notes %q", cues, notes)
+	}
+}
+
+func TestSegmentsThatAServerHasWrappedAreRejoined(t *testing.T) {
+	body := `{"segments":[{"start":0,"end":2,"text":" Fasten the riv"},{"start":2,"end":3,"text":"ets."}`
+	for second := 4; second < 12; second += 2 {
+		body += fmt.Sprintf(`,{"start":%d,"end":%d,"text":" A long line"},{"start":%[2]d,"end":%d,"text":" that repeats."}`, second, second+1, second+2)
+	}
+
+	passages, err := readAnswer([]byte(body+"]}"), pieceWith(12, 0, 12))
+	if got := shown(passages); err != nil || !slices.Equal(got, []string{"60.0-63.0 Fasten the rivets."}) {
+		t.Errorf("got %q, %v", got, err)
 	}
 }
 

@@ -1,8 +1,8 @@
 // Command captions measures an origin's memory while it generates the captions of a short and of a long video.
 //
 // Both have a tiny picture, and a word every two seconds. The server is a stand-in that answers at once, so the time is the
-// origin's own. The origin is restarted before each measurement, and the memory is the peak of its resident size together
-// with that of its ffmpeg, sampled every 20 ms until viewers have the captions. It fails if the long video needs more than
+// origin's own. The origin is restarted before each measurement, and the memory is the peak of its anonymous pages together
+// with those of its ffmpeg, sampled every 20 ms until viewers have the captions. It fails if the long video needs more than
 // 1.25 times the memory of the short one.
 package main
 
@@ -154,10 +154,16 @@ func generate(ctx context.Context, d *harness.Deployment, id string, length time
 	return err
 }
 
+// residentBytes leaves out mapped files: the programs, and the stored video, which the kernel drops when it needs room.
 func residentBytes(n *harness.Node) (sum float64) {
 	for _, pid := range append(n.Descendants(), n.PID()) {
-		bytes, _ := harness.RSS(pid) // an ffmpeg may have ended
-		sum += bytes
+		status, _ := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid)) // an ffmpeg may have ended
+		_, rest, _ := strings.Cut(string(status), "RssAnon:")
+
+		var kib float64
+		if _, err := fmt.Sscan(rest, &kib); err == nil {
+			sum += kib * 1024
+		}
 	}
 	return sum
 }

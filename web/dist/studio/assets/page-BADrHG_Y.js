@@ -1,0 +1,1 @@
+export{t as SetupPage}from"./page-CtD4qI1k.js";

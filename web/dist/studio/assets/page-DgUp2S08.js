@@ -1,0 +1,1 @@
+export{t as CustomerPage}from"./page-9ByP5m5A.js";

@@ -1,1 +1,0 @@
-import{fr as e}from"./frame-DqVWcHVC.js";var t=t=>/^[a-z]+ /.test(t)?e(t):t;export{t};
