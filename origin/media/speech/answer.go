@@ -15,6 +15,9 @@ const (
 	unsure        = -1.0
 )
 
+// wrappedFrom is the least length of a segment that whisper.cpp has wrapped, at 60 bytes.
+const wrappedFrom = 40
+
 // overrun is how far times may exceed a piece, because Whisper pads its input to 30 s.
 const overrun = 31 * time.Second
 
@@ -111,7 +114,7 @@ func rejoined(segments []segment) (out []segment) {
 		}
 
 		last := &out[len(out)-1]
-		if last.Text == nil || !strings.HasPrefix(*last.Text, " ") {
+		if last.Text == nil || !strings.HasPrefix(*last.Text, " ") || len(*last.Text) < wrappedFrom {
 			out = append(out, s)
 			continue
 		}

@@ -53,13 +53,13 @@ func TestALineThatRepeatsIsLeftOutAndReported(t *testing.T) {
 }
 
 func TestSegmentsThatAServerHasWrappedAreRejoined(t *testing.T) {
-	body := `{"segments":[{"start":0,"end":2,"text":" Fasten the riv"},{"start":2,"end":3,"text":"ets."}`
+	body := `{"segments":[{"start":0,"end":2,"text":" Now fasten the next plank to the frame with the copper riv"},{"start":2,"end":3,"text":"ets."}`
 	for second := 4; second < 12; second += 2 {
 		body += fmt.Sprintf(`,{"start":%d,"end":%d,"text":" A long line"},{"start":%[2]d,"end":%d,"text":" that repeats."}`, second, second+1, second+2)
 	}
 
 	passages, err := readAnswer([]byte(body+"]}"), pieceWith(12, 0, 12))
-	if got := shown(passages); err != nil || !slices.Equal(got, []string{"60.0-63.0 Fasten the rivets."}) {
+	if got := shown(passages); err != nil || !slices.Equal(got, []string{"60.0-63.0 Now fasten the next plank to the\nframe with the copper rivets."}) {
 		t.Errorf("got %q, %v", got, err)
 	}
 }
