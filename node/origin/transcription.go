@@ -46,8 +46,8 @@ type transcribedCatalog struct {
 // Create implements actors/video.Catalog.
 func (c transcribedCatalog) Create(ctx context.Context, v model.Video) (model.Video, error) {
 	v, err := c.Catalog.Create(ctx, v)
-	if err == nil && !api.IsTestVideo(v) {
-		c.warn(v.ID, c.r.transcriber.Created(v))
+	if err == nil && v.Show == nil {
+		c.added(v)
 	}
 	return v, err
 }
@@ -55,7 +55,25 @@ func (c transcribedCatalog) Create(ctx context.Context, v model.Video) (model.Vi
 // Put implements actors/video.Catalog.
 func (c transcribedCatalog) Put(ctx context.Context, v model.Video) (model.Video, error) {
 	defer c.r.transcriber.Changed(v) // also after an error, because the write may have happened
-	return c.Catalog.Put(ctx, v)
+
+	// A show counts as new when it ends, because it may have been scheduled months before.
+	endsShow := false
+	if v.Show != nil && v.Show.State == model.ShowEnded && v.Manifest.IsShow() {
+		before, err := c.Get(ctx, v.ID)
+		endsShow = err == nil && before.Show.Open()
+	}
+
+	saved, err := c.Catalog.Put(ctx, v)
+	if err == nil && endsShow {
+		c.added(saved)
+	}
+	return saved, err
+}
+
+func (c transcribedCatalog) added(v model.Video) {
+	if !api.IsTestVideo(v) {
+		c.warn(v.ID, c.r.transcriber.Added(v))
+	}
 }
 
 // Delete implements actors/video.Catalog.

@@ -7,6 +7,7 @@ import { dirname } from 'node:path';
 import { after, test } from 'node:test';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
+import { command } from './edges.mjs';
 import { makeFilm, StudioPage } from './studiopage.mjs';
 
 const segments = [
@@ -143,6 +144,21 @@ test('a track that was changed meanwhile is overwritten only on request', async 
   await press('Overwrite');
   await editor.waitFor({ state: 'detached' });
   assert.match(await storedFile(), /Mine/);
+});
+
+test('times from before a trim cannot overwrite the trimmed track', async () => {
+  await press('Edit');
+  await field('Text', 1).fill('Before the trim');
+  command(demo, ['video', 'trim', video, '--from', '0.5', '--wait']);
+  const trimmed = await storedFile();
+
+  await press('Save captions');
+  await editor.getByText('the video was trimmed or replaced').waitFor();
+  assert.equal(await editor.getByRole('button', { name: 'Overwrite' }).count(), 0);
+  assert.equal(await storedFile(), trimmed);
+
+  await press('Cancel');
+  await press('Discard');
 });
 
 test('of 5,000 captions, those that are not touched stay exactly as they are', async () => {

@@ -3,6 +3,7 @@ package transcribe
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"strings"
@@ -89,7 +90,7 @@ a track that was uploaded or corrected. After a failure, the command continues w
 			path := client.Path(transcriptionPath, args...)
 			err := c.Call(cmd.Context(), "POST", path, map[string]string{"language": *language}, &got)
 			if err == nil && *wait {
-				got, err = awaitTranscription(cmd.Context(), c, path, d.Err)
+				got, err = awaitTranscription(cmd.Context(), c, path, got.Language, d.Err)
 			}
 			if err != nil {
 				return err
@@ -101,13 +102,15 @@ a track that was uploaded or corrected. After a failure, the command continues w
 }
 
 // awaitTranscription reports each change until the end. It outlasts a restart of the origin.
-func awaitTranscription(ctx context.Context, c *client.Client, path string, progress io.Writer) (transcription, error) {
+func awaitTranscription(ctx context.Context, c *client.Client, path, language string, progress io.Writer) (transcription, error) {
 	const maxMisses = 60
 	for told, misses := "", 0; ; {
 		var got transcription
 		switch err := c.Call(ctx, "GET", path, nil, &got); {
 		case err != nil && fault.KindOf(err) == fault.Unavailable && misses < maxMisses:
 			misses++
+		case err == nil && got.Language != language:
+			return got, fmt.Errorf("a request for %s has followed this one: 'streamgate captions list' shows what was added", got.Language)
 		case err != nil || got.State == "done":
 			return got, err
 		case got.State == "failed":
@@ -123,7 +126,7 @@ func awaitTranscription(ctx context.Context, c *client.Client, path string, prog
 		select {
 		case <-time.After(time.Second):
 		case <-ctx.Done():
-			return got, ctx.Err()
+			return got, errors.New("stopped waiting; the origin goes on until 'streamgate captions cancel'")
 		}
 	}
 }

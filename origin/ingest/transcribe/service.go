@@ -264,17 +264,17 @@ func (s *Service) Forget(id model.VideoID) error {
 	return fault.Wrap(op, s.deletePieces(id))
 }
 
-// Created requests the captions of a new video, if all new videos get some.
-func (s *Service) Created(v model.Video) error {
+// Added requests the captions of a new video, if all new videos get some and it has no request.
+func (s *Service) Added(v model.Video) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.Server == nil || s.newVideos == "" || v.Replaces != nil {
+	if s.Server == nil || s.newVideos == "" || v.Replaces != nil || s.open[v.ID] != nil {
 		return nil
 	}
 
 	j := newJob(v.ID, s.newVideos)
 	j.IsAutomatic = true
-	return fault.Wrap("origin/ingest/transcribe.Created", s.enqueue(j))
+	return fault.Wrap("origin/ingest/transcribe.Added", s.enqueue(j))
 }
 
 // Changed says that a video was written, so that it may have its file now.

@@ -54,7 +54,7 @@ func (c Client) Transcribe(ctx context.Context, p Piece, spoken language.Tag) ([
 		body, err = c.send(ctx, p, spoken, false)
 	}
 	if err != nil {
-		return nil, err
+		return nil, blameLanguage(err, spoken)
 	}
 	return readAnswer(body, p)
 }
@@ -122,15 +122,6 @@ func (c Client) request(ctx context.Context, p Piece, spoken language.Tag, withW
 	req.ContentLength = int64(head.Len() + len(p.Samples) + len(tail))
 	req.Header.Set("Content-Type", form.FormDataContentType())
 	return req, nil
-}
-
-// codeOf returns the language without region or script, which servers refuse. Whisper has older codes for three.
-func codeOf(spoken language.Tag) string {
-	base, _ := spoken.Base()
-	if older, ok := map[string]string{"nb": "no", "fil": "tl", "jv": "jw"}[base.String()]; ok {
-		return older
-	}
-	return base.String()
 }
 
 func unreachable(ctx context.Context, err error) error {

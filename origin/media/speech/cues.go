@@ -176,9 +176,18 @@ func fittingOneCue(tokens []token) int {
 		last, next := tokens[n-1], tokens[n]
 		endsSentence := strings.TrimRight(last.text, " ") != strings.TrimRight(last.text, " .?!。？！")
 		isOver := next.from-last.to >= longPause || (endsSentence && widthOf(tokens[:n]) >= wholeSentence)
-		if _, fits := lineBreak(tokens[:n+1]); isOver || !fits || next.to-tokens[0].from > longestCue {
-			break
+		if isOver {
+			return n
 		}
+
+		_, fits := lineBreak(tokens[:n+1])
+		if fits && next.to-tokens[0].from <= longestCue {
+			continue
+		}
+		if isLeftOver := len(tokens)-n <= 2 && widthOf(tokens[n:]) < wholeSentence; isLeftOver { // it would only flash
+			return min(n, (len(tokens)+1)/2)
+		}
+		return n
 	}
 	return n
 }

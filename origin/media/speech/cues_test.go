@@ -115,6 +115,13 @@ func TestLongSegmentsBecomeReadableCues(t *testing.T) {
 	}
 }
 
+func TestALastWordGetsNoCueOfItsOwn(t *testing.T) {
+	cues, _ := Cues([]Passage{{To: 6 * time.Second, Text: strings.Repeat("fasten ", 12) + "so"}})
+	if len(cues) != 2 || cues[1].To-cues[1].From < 2*time.Second {
+		t.Errorf("%+v", cues)
+	}
+}
+
 func TestWordTimesThatDoNotFitAreIgnored(t *testing.T) {
 	for name, words := range map[string]string{
 		"all zero":     `[{"word":"Hello","start":0,"end":0},{"word":"world","start":0,"end":0}]`,

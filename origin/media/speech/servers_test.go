@@ -121,6 +121,13 @@ func TestEachServerIsUnderstood(t *testing.T) {
 	}
 }
 
+func TestAnUnknownLanguageIsNamedAndNotRetried(t *testing.T) {
+	_, err := ask(t, Client{URL: "/inference"}, pieceWith(5, 1, 4), "ak", whisperCPP)
+	if got, ok := errors.AsType[*Refusal](err); !ok || got.IsPassing || !strings.Contains(got.Reason, "does not know the language ak") {
+		t.Errorf("got %#v", err)
+	}
+}
+
 func TestFailuresHaveTheServersReason(t *testing.T) {
 	fails := func(status int, body string, header ...string) http.HandlerFunc {
 		return func(w http.ResponseWriter, _ *http.Request) {

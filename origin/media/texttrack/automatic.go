@@ -33,6 +33,10 @@ func automaticLabel(spoken language.Tag) string {
 	return cmp.Or(automaticLabels[base.String()], string(name)+" (auto)")
 }
 
+func hasAutomaticLabel(c model.Caption) bool {
+	return c.Automatic && c.Label == automaticLabel(language.Make(c.Language))
+}
+
 // PutAutomatic saves generated captions for the file with a number, and fails with Conflict if the video has another one.
 // They replace only a track in the same language that was generated too, and that nobody has corrected.
 func (t Tracks) PutAutomatic(ctx context.Context, id model.VideoID, file int, spoken language.Tag, cues []caption.Cue) (model.Caption, error) {
@@ -58,7 +62,7 @@ func (t Tracks) PutAutomatic(ctx context.Context, id model.VideoID, file int, sp
 
 // corrected returns a track whose text the creator has changed. It is theirs from then on.
 func corrected(c model.Caption) model.Caption {
-	if c.Automatic && c.Label == automaticLabel(language.Make(c.Language)) {
+	if hasAutomaticLabel(c) {
 		c.Label = ""
 	}
 	c.Automatic = false

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"golang.org/x/text/language"
+
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/media/title"
 	"github.com/streamgate/streamgate/internal/model"
@@ -128,8 +130,12 @@ func (t Tracks) find(ctx context.Context, id model.VideoID, captions string) (mo
 
 // changed returns a track with a change, whose text is stored.
 func (t Tracks) changed(ctx context.Context, v model.Video, c model.Caption, ch Change) (_ Saved, err error) {
+	hadAutomaticLabel := hasAutomaticLabel(c)
 	if c.Language, err = ch.language(c.Language); err != nil {
 		return Saved{}, err
+	}
+	if hadAutomaticLabel {
+		c.Label = automaticLabel(language.Make(c.Language))
 	}
 	if ch.Label != nil {
 		if c.Label = strings.ReplaceAll(*ch.Label, `"`, "”"); c.Label != "" { // playlists quote it

@@ -65,6 +65,8 @@ func newSite(t *testing.T) *site {
 	s.Deployment = harness.Deploy(t)
 	s.origin, err = s.Add("origin-1", netlab.Loopback, model.OriginRole)
 	noError(t, err, os.WriteFile(s.Path("speech.key"), []byte(apiKey+"\r\n"), 0o600))
+	s.origin.Config.Origin.RTMPAddr, err = s.Addr(netlab.Loopback)
+	noError(t, err)
 	s.origin.Config.Origin.Transcription = conf.Transcription{URL: server.URL + "/v1/audio/transcriptions", Model: "whisper-1",
 		KeyFile: s.Path("speech.key"), Piece: 10 * time.Second}
 	noError(t, beeps.MakeFilm(t.Context(), s.film, beepCount*beeps.Every), s.Start(t.Context()))

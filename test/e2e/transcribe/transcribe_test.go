@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/origin/ingest/transcribe"
 	"github.com/streamgate/streamgate/test/harness"
@@ -186,5 +187,23 @@ func TestNewVideosGetCaptionsAndAreNotHeldUp(t *testing.T) {
 		if got := s.awaitEnd(id); got.Captions != "" || !strings.Contains(s.captions("status", id), note) || len(s.tracks(id)) > 0 {
 			t.Errorf("%+v, want the note %q", got, note)
 		}
+	}
+}
+
+func TestAShowThatWasScheduledBeforeTheOptionGetsCaptions(t *testing.T) {
+	s := newSite(t)
+	show, err := s.NewShow(t.Context(), []byte(`{"public":true}`))
+	noError(t, err)
+	s.captions("auto", "en")
+
+	harness.Encoder(t, show.RTMP, "-i", s.film, "-r", "25", "-c:v", "libx264", "-preset", "ultrafast", "-g", "50", "-c:a", "aac", "-ar", "48000")
+	_, err = s.AwaitShow(t.Context(), show.ID, model.ShowLive, 4)
+	noError(t, err)
+	_, err = s.CallShows(t.Context(), http.MethodPost, "/"+string(show.ID)+":end", nil)
+	noError(t, err)
+
+	id := string(show.ID)
+	if text := s.captions("save", id, s.awaitEnd(id).Captions); !strings.Contains(text, "Beep &lt;1&gt;") {
+		t.Errorf("the captions are %q", text)
 	}
 }

@@ -125,6 +125,7 @@ export class Panel {
     const language = languageOf(this.tracks[this.choice.selectedIndex]?.language);
     const list = new LineList(lines, language, (seconds) => {
       video.currentTime = seconds;
+      video.scrollIntoView({ block: 'nearest' }); // on a phone, the panel is below it
       void video.play().catch(() => undefined); // the browser may want a click on the player
     });
 

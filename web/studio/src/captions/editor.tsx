@@ -4,7 +4,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { absent, call } from '../api';
 import { spoken, t } from '../lang';
 import { useUnsaved } from '../saving/unsaved';
-import type { Caption } from '../types';
+import type { Caption, Video } from '../types';
 import { Confirm, ConfirmButton, Fault, focus } from '../ui/bits';
 import { save as download } from '../ui/files';
 import type { ReadNote } from '../ui/readnotes';
@@ -30,6 +30,13 @@ export interface EditorProps {
 interface Stored {
   file: string;
   cues: Cue[];
+  replacedAt: string | undefined;
+}
+
+/** When the track's video was last trimmed or got another file. */
+async function replacedAt(trackPath: string): Promise<string | undefined> {
+  const video = await call<Pick<Video, 'replaced'>>('GET', trackPath.replace(/\/captions\/.*/, '?fields=replaced'));
+  return video.replaced?.at;
 }
 
 export function CaptionEditor(props: EditorProps): JSX.Element {
@@ -38,8 +45,9 @@ export function CaptionEditor(props: EditorProps): JSX.Element {
   const loading = useAct();
   useEffect(() => {
     void loading.run(async () => {
+      const at = await replacedAt(path); // first, so that a trim in between is noticed
       const file = await call<string>('GET', path);
-      setStored({ file, cues: parse(file) });
+      setStored({ file, cues: parse(file), replacedAt: at });
     });
   }, [path]);
 
@@ -94,6 +102,13 @@ function Editing({ path, track, fileName, saved, close, stored }: EditorProps & 
     }
 
     const current = await currentFile(path);
+    if (current !== expected && (await replacedAt(path)) !== stored.replacedAt) {
+      setTheirs(undefined);
+      throw new Error(
+        t('Not saved: the video was trimmed or replaced, so these times are out of step. Cancel, and edit again.'),
+      );
+    }
+
     setTheirs(current === expected ? undefined : current);
     if (current !== expected) return;
 

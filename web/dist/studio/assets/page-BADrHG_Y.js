@@ -1,1 +1,0 @@
-export{t as SetupPage}from"./page-CtD4qI1k.js";

@@ -1,0 +1,1 @@
+export{t as SetupPage}from"./page-C03RXHyd.js";

@@ -1,1 +1,0 @@
-export{t as CustomerPage}from"./page-9ByP5m5A.js";
