@@ -1,7 +1,6 @@
 package shop_test
 
 import (
-	"bytes"
 	"context"
 	"crypto/rand"
 	"maps"
@@ -192,14 +191,21 @@ func (*chain) DeployMinter(context.Context, model.Address, model.PaymentLog) err
 }
 
 func (*chain) BlockTime() time.Duration                                                { return blockTime }
-func (*chain) PassCode(name, _ string, _ model.PassProfile) []byte                     { return []byte(name) }
 func (*chain) DeployImplementation(context.Context, model.PaymentLog) error            { return nil }
 func (*chain) DeployClone(context.Context, model.Hash, []byte, model.PaymentLog) error { return nil }
 func (*chain) FactoryCode() []byte                                                     { return nil }
 func (*chain) Deploy(context.Context, model.Hash, []byte, model.PaymentLog) error      { return nil }
 
+// PassCode tells only the bundle from other collections.
+func (*chain) PassCode(name, _ string, _ model.PassProfile) []byte {
+	if name == "Bundle" {
+		return []byte(name)
+	}
+	return nil
+}
+
 func (*chain) AddressOf(_ model.Hash, code []byte) model.Address {
-	if bytes.Contains(code, []byte("Bundle")) {
+	if string(code) == "Bundle" {
 		return bundle
 	}
 	return course

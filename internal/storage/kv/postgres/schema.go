@@ -46,7 +46,7 @@ var views string
 // hasViews is true if all views exist, and read the newest format that views.sql names.
 const hasViews = `(SELECT count(*) = 3 FROM pg_views WHERE schemaname = current_schema()
 	AND viewname IN ('streamgate_videos', 'streamgate_events', 'streamgate_audit')
-	AND EXISTS (SELECT FROM pg_proc WHERE oid = to_regproc('streamgate_json') AND prosrc ~ 'format IN [^)]* 6[,)]'))`
+	AND EXISTS (SELECT FROM pg_proc WHERE oid = to_regproc('streamgate_json') AND prosrc ~ 'format IN [^)]* 7[,)]'))`
 
 // createTables creates the tables unless they exist, and then tries the same for the views.
 func (e *Engine) createTables(ctx context.Context) error {

@@ -9,7 +9,7 @@ CREATE OR REPLACE FUNCTION streamgate_json(format smallint, value bytea) RETURNS
 DECLARE
 	parsed jsonb;
 BEGIN
-	IF format IN (0, 1, 3, 4, 5, 6) THEN
+	IF format IN (0, 1, 3, 4, 5, 6, 7) THEN
 		parsed := replace(replace(convert_from(value, 'UTF8'), E'\\\\', E'\\u005c'), E'\\u0000', E'\\ufffd');
 	END IF;
 	RETURN CASE WHEN jsonb_typeof(parsed) = 'object' THEN parsed END;

@@ -49,7 +49,7 @@ function keys(where: EventTarget, { video, frame }: Screen, playing: () => boole
   const pressed = (e: KeyboardEvent): void => {
     const target = e.composedPath()[0] as HTMLElement;
     if (e.ctrlKey || e.metaKey || e.altKey || !playing()) return;
-    if (target.closest('input:not([type=range]), select, textarea')) return;
+    if (target.closest(':read-write, select')) return;
     if (target.closest('input, button, summary, a') && e.key !== 'f' && e.key !== 'm') return;
     if (act(video, frame, e.key, target === video && video.controls)) e.preventDefault();
   };
