@@ -485,6 +485,13 @@ suites:
     machine: shared
     run: test/browser/speech/run.sh
 
+  - name: test-sso
+    about: the team signs in through npm's oidc-provider, in Chromium and Firefox; ENGINES=chromium
+    tier: test-all
+    needs: [setup, setup-web, build]
+    machine: shared
+    run: test/browser/sso/run.sh
+
   - name: test-tus
     about: test the upload server with tus-js-client
     tier: test-all

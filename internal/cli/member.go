@@ -33,7 +33,7 @@ func memberCmd(d Deps, api *kit.API) *cobra.Command {
 	parent.PersistentFlags().BoolVar(&api.JSON, "json", false, "print JSON")
 	parent.AddCommand(memberInviteCmd(d, api), memberSetCmd(d, api), memberRecoverCmd(d, api),
 		kit.ListCmd(api, &cobra.Command{Use: "list", Short: "List the members", Args: cobra.NoArgs, Example: "  streamgate member list"},
-			"/v1/members", "members", "id", "name", "role", "wallet", "last_seen_at", "passkeys"),
+			"/v1/members", "members", "id", "name", "role", "wallet", "last_seen_at", "passkeys", "sso"),
 		kit.ListCmd(api, &cobra.Command{Use: "invitations", Short: "List the invitations that nobody has used yet", Args: cobra.NoArgs, Example: "  streamgate member invitations"},
 			"/v1/invitations", "invitations", "id", "name", "role", "expires_at", "created_by"),
 		removeMakerCmd(d, api, &cobra.Command{Use: "remove MEMBER", Short: "Remove a member, who is signed out everywhere",
@@ -49,8 +49,8 @@ func memberInviteCmd(d Deps, api *kit.API) *cobra.Command {
 	var role string
 	var ttl time.Duration
 	cmd := &cobra.Command{Use: "invite NAME", Short: "Invite somebody: print a link to send to them", Args: cobra.ExactArgs(1),
-		Long: `Print a link with which one person joins. They open it and create a passkey or choose a wallet,
-which is how they sign in from then on. The link works once, so send it to nobody else.`,
+		Long: `Print a link with which one person joins. They open it and create a passkey, choose a wallet or use
+single sign-on, which is how they sign in from then on. The link works once, so send it to nobody else.`,
 		Example: "  streamgate member invite Ada --role editor\n  streamgate member invite 'Grace Hopper' --role owner --ttl 24h",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			var out person
@@ -72,10 +72,10 @@ which is how they sign in from then on. The link works once, so send it to nobod
 
 func memberRecoverCmd(d Deps, api *kit.API) *cobra.Command {
 	var keep bool
-	cmd := &cobra.Command{Use: "recover MEMBER", Short: "Print a link with which a member replaces a lost passkey", Args: cobra.ExactArgs(1),
-		Long: `Remove a member's passkeys, sign them out, and print a link with which they create a new passkey.
-Their role, wallet, keys and links stay. Whoever opens the link becomes that member, so make sure
-who is asking.`,
+	cmd := &cobra.Command{Use: "recover MEMBER", Short: "Print a link with which a member replaces a lost passkey or account", Args: cobra.ExactArgs(1),
+		Long: `Remove a member's passkeys and their account for single sign-on, sign them out, and print a link
+with which they create a new passkey or link an account. Their role, wallet, keys and links stay.
+Whoever opens the link becomes that member, so make sure who is asking.`,
 		Example: "  streamgate member recover c2vk5n7qtu\n  streamgate member recover c2vk5n7qtu --keep-passkeys",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			var out struct {

@@ -168,6 +168,7 @@ type Origin struct {
 	MailLanguage  string        `yaml:"mail_language,omitempty" env:"MAIL_LANGUAGE"`
 	Cards         Cards         `yaml:"cards,omitempty" envPrefix:"CARDS_"`
 	Transcription Transcription `yaml:"transcription,omitempty" envPrefix:"TRANSCRIPTION_"`
+	SSO           SSO           `yaml:"sso,omitempty" envPrefix:"SSO_"`
 	// StudioSetup lets owners enter providers, a mail server and a bucket for backups (internal/conf/studio).
 	StudioSetup bool `yaml:"studio_setup,omitempty" env:"STUDIO_SETUP"`
 	// PasskeyDomain overrides the default of Config.PasskeyDomain.

@@ -14,7 +14,8 @@ const notPaths = `accent admin advertise_host detected_address allowed_origins a
 	contact daily_limits delegate_registry domains eab_key_id email endpoint fetch_networks finality format from host key_recipients
 	level location login_domains name networks origins passkey_domain preset profile project_id public_addresses public_host
 	public_url region relay_url rpc seeds segment_url server text webhook_networks zone acme.directory min_sponsored_price symbol token
-	site.url former_domains mail_language origin.transcription.url origin.transcription.model`
+	site.url former_domains mail_language origin.transcription.url origin.transcription.model
+	origin.sso.issuer origin.sso.client_id origin.sso.required_claim`
 
 func TestEachTextSettingIsKnownToBeAPathOrNot(t *testing.T) {
 	others := strings.Fields(notPaths)

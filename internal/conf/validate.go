@@ -66,6 +66,7 @@ func (c *Config) Validate() error {
 		v.mail(c.Origin)
 		v.cards(c.Origin.Cards)
 		v.transcription(c.Origin.Transcription)
+		v.sso(c.Origin)
 		if _, err := c.Origin.WebhookPrefixes(); err != nil {
 			v.require(false, "origin.webhook_networks", "%s", fault.Detail(err))
 		}

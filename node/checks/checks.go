@@ -1,5 +1,6 @@
 // Package checks decides whether a site works. It probes no provider: each rule reads what the watchers, the payer,
-// the cards, the outbox, the backups and the nodes have last done. origin/events/alert publishes the results.
+// the cards, the outbox, the backups, the nodes and single sign-on have last done.
+// origin/events/alert publishes the results.
 //
 // One cause fails one check. The others that it affects show a warning, so owners get one email for it.
 package checks
@@ -17,6 +18,8 @@ import (
 	"github.com/streamgate/streamgate/internal/model/check"
 	"github.com/streamgate/streamgate/internal/model/paystatus"
 	"github.com/streamgate/streamgate/internal/obs/health"
+	"github.com/streamgate/streamgate/origin/account"
+	"github.com/streamgate/streamgate/origin/account/oidc"
 	"github.com/streamgate/streamgate/origin/api"
 	"github.com/streamgate/streamgate/origin/events/alert"
 	"github.com/streamgate/streamgate/origin/shop/cards"
@@ -59,6 +62,8 @@ type Site struct {
 	ChargedInVain func() []string
 	Mail          *mail.Outbox
 	Backups       *backup.Service
+	Accounts      *account.Accounts
+	SSO           *oidc.Provider
 	Restored      health.Check // warns of a passive copy, or of a second one
 
 	startedAt time.Time
@@ -79,6 +84,7 @@ type facts struct {
 	nodes        []api.NodeFacts
 	hadEdges     bool // an edge has joined at some time
 	restored     []health.Reason
+	signOn       signOn
 	stock        *stock // nil until the first search has ended
 
 	payments *paystatus.Report
@@ -94,6 +100,7 @@ type facts struct {
 func (s *Site) Look(ctx context.Context) []alert.Finding {
 	f := s.clusterFacts(ctx)
 	f.stock = s.Library.last.Load()
+	f.signOn = s.signOn()
 	if s.Restored != nil {
 		f.restored = s.Restored()
 	}
@@ -196,7 +203,8 @@ func (s *Site) WhyPaused(chain model.ChainID) string {
 func (f facts) judge() []alert.Finding {
 	chain, account, videos, nodes := f.checkChain(), f.checkAccount(), f.checkVideos(), f.checkNodes()
 	salesDependOn := []alert.Finding{chain, account, videos, nodes}
-	return []alert.Finding{chain, account, f.checkCards(salesDependOn), f.checkMail(), f.checkBackups(), videos, nodes}
+	always := []alert.Finding{chain, account, f.checkCards(salesDependOn), f.checkMail(), f.checkBackups(), videos, nodes}
+	return append(always, f.checkSSO()...)
 }
 
 // pauses returns the chains whose passes must not be sold, with the reason that the team reads.

@@ -17,6 +17,7 @@ import (
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	"github.com/streamgate/streamgate/internal/textfile"
 	"github.com/streamgate/streamgate/node/damage"
+	"github.com/streamgate/streamgate/origin/account/oidc"
 	"github.com/streamgate/streamgate/origin/ingest/upload"
 	"github.com/streamgate/streamgate/origin/media/crypt"
 	"github.com/streamgate/streamgate/origin/media/encode"
@@ -30,7 +31,7 @@ func checkOrigin(ctx context.Context, c conf.Config) []cli.Finding {
 		checkPublicCertificate("origin certificate", c, c.Origin.TLS), checkPort("origin port", c.Origin.Addr, false),
 		checkAudit(c.Origin.AuditKeep), checkCustomersPasskeys(ctx, c), checkStudioPasskeys(c.Origin)},
 		checkStorage(ctx, c, answerWithin), checkBackupsOn(c), checkOriginSettings(c), checkIngest(c.Origin),
-		checkAV1(ctx, c.Origin), checkPayments(ctx, c), checkMail(ctx, c.Origin))
+		checkAV1(ctx, c.Origin), checkPayments(ctx, c), checkMail(ctx, c.Origin), checkSSO(ctx, c.Origin))
 }
 
 func checkAV1(ctx context.Context, c conf.Origin) []cli.Finding {
@@ -67,6 +68,7 @@ func checkOriginSettings(c conf.Config) []cli.Finding {
 	for _, recipient := range o.KeyRecipients {
 		r.add("origin.key_recipients", crypt.CheckRecipient(recipient))
 	}
+	r.add("origin.sso", errorOf(oidc.New(oidc.Config{SSO: o.SSO})))
 	r.secret("origin.master_key_file", o.MasterKeyFile, func([]byte) error {
 		return errorOf(conf.ReadSecret(o.MasterKeyFile, masterKeyBytes))
 	})

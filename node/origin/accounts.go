@@ -19,6 +19,7 @@ import (
 	"github.com/streamgate/streamgate/internal/security/passkey"
 	"github.com/streamgate/streamgate/node"
 	"github.com/streamgate/streamgate/origin/account"
+	"github.com/streamgate/streamgate/origin/account/oidc"
 	"github.com/streamgate/streamgate/origin/account/webauthn"
 	"github.com/streamgate/streamgate/origin/api"
 )
@@ -39,7 +40,7 @@ func (r *role) self() model.NodeName {
 
 // buildAccounts opens the members and keys, and keeps them the same on all origins.
 func (r *role) buildAccounts() (err error) {
-	if r.accounts, err = account.Open(account.Config{NotingUse: r.history.notingUse.Store,
+	if r.accounts, err = account.Open(account.Config{NotingUse: r.history.notingUse.Store, RequiresSSO: r.Conf.Origin.SSO.Required,
 		Self: r.self(), Former: r.migration.former, Log: r.Log.Named("accounts")}, r.rows); err != nil {
 		return err
 	}
@@ -68,6 +69,22 @@ func (r *role) newPasskeys() (*webauthn.Verifier, error) {
 	_, missing := r.Conf.Origin.StudioPasskeyDomain()
 	return webauthn.New(webauthn.Config{URL: strings.TrimSuffix(r.Conf.Origin.PublicURL, "/"), Unavailable: missing,
 		Keys: r.Secrets.Keys("studio passkeys at " + string(r.self())), Nonces: r.catalog})
+}
+
+// buildSSO builds the single sign-on provider, if there is one.
+func (r *role) buildSSO() (err error) {
+	o := r.Conf.Origin
+	if !o.SSO.IsOn() {
+		return nil
+	}
+
+	r.sso, err = oidc.New(oidc.Config{SSO: o.SSO, PublicURL: o.PublicURL,
+		Keys: r.Secrets.Keys("studio single sign-on at " + string(r.self())), Nonces: r.catalog})
+	if err != nil {
+		return err
+	}
+	r.parts.AddService("single sign-on", r.sso.Run)
+	return nil
 }
 
 // studioHosts lists the hosts of this origin's pages, as browsers write them.

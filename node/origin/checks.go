@@ -25,6 +25,8 @@ func (r *role) buildChecks() (err error) {
 	site.IsGone = r.catalog.IsGone
 	site.ChargedInVain = r.chargedInVain
 	site.Mail = r.outbox
+	site.Accounts = r.accounts
+	site.SSO = r.sso
 	site.Settings = r.settings.Effective
 
 	site.Library.Catalog, site.Library.Content = r.catalog, r.store

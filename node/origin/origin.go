@@ -28,6 +28,7 @@ import (
 	"github.com/streamgate/streamgate/origin/access/preview"
 	"github.com/streamgate/streamgate/origin/access/siteviewer"
 	"github.com/streamgate/streamgate/origin/account"
+	"github.com/streamgate/streamgate/origin/account/oidc"
 	"github.com/streamgate/streamgate/origin/api"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/catalog/series"
@@ -112,6 +113,7 @@ type role struct {
 	indexes     *holders.Client    // asks watchers who holds which tokens
 	admission   *admission.Service // admits nodes; nil if the operator makes their certificates
 	accounts    *account.Accounts  // who may use the creators' API
+	sso         *oidc.Provider     // nil without single sign-on
 	creators    *api.Server
 	signer      *receipt.Signer     // signs decisions
 	viewers     *siteviewer.Viewers // of customers' sites

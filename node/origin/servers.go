@@ -87,6 +87,9 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 	if err != nil {
 		return err
 	}
+	if err := r.buildSSO(); err != nil {
+		return err
+	}
 	finder, err := r.buildBuilder()
 	if err != nil {
 		return err
@@ -147,7 +150,7 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 			Inbox: inbox, Metrics: m, Gateway: ipfs, Studio: pages, Client: web.ClientPackage(), Losses: r.lossCounter(directory),
 			Passes: r.passes, Labels: labels, Shop: r.catalog, Passkeys: passkeys, Customers: directory, Viewings: r.stream.viewings,
 			Mail: outbox, Logins: r.logins, Cards: r.cards, Traces: traces, Money: money, Monitor: r.monitor, Setup: r.settings,
-			Downloads: r.pipeline, Excerpts: r.excerpts, Trailers: r.trailers, Fetcher: r.fetcher,
+			Downloads: r.pipeline, Excerpts: r.excerpts, Trailers: r.trailers, Fetcher: r.fetcher, SSO: r.sso,
 		})
 	if err != nil {
 		return err

@@ -29,6 +29,8 @@ type Config struct {
 	// NotingUse gets true before a last-used time is stored, and false after; no other entry is stored in between. It
 	// may be nil.
 	NotingUse func(bool)
+	// RequiresSSO refuses the wallets and passkeys of all members, and the sessions that these began.
+	RequiresSSO bool
 }
 
 // Accounts are the members, keys and links of an origin. Safe for concurrent use.
@@ -43,6 +45,7 @@ type Accounts struct {
 
 	mu         sync.RWMutex // guards all below, and keeps writes in order
 	entries    map[string]Entry
+	identities map[string][]string // a member as an actor -> the ids of their identities that have not ended
 	changed    chan struct{}
 	lapses     chan struct{}
 	replicator exchange.Replicator[Records]
@@ -65,7 +68,8 @@ func Open(cfg Config, db *kv.DB) (*Accounts, error) {
 		cfg.Log = zap.NewNop()
 	}
 	a := &Accounts{cfg: cfg, db: db, rows: db.Bucket("account_entries"), sessions: db.Bucket("account_sessions"), codes: db.Bucket("account_codes"),
-		links: db.Bucket("account_links"), state: db.Bucket("account_state"), entries: map[string]Entry{}, changed: make(chan struct{}), lapses: make(chan struct{})}
+		links: db.Bucket("account_links"), state: db.Bucket("account_state"), entries: map[string]Entry{}, identities: map[string][]string{},
+		changed: make(chan struct{}), lapses: make(chan struct{})}
 	a.Connect(exchange.NoPeers())
 	if err := a.readHorizon(); err != nil {
 		return nil, fault.Wrap(op, err)
@@ -76,6 +80,7 @@ func Open(cfg Config, db *kv.DB) (*Accounts, error) {
 			return false, fault.As(op, fault.Corrupt, err)
 		}
 		a.entries[string(key)] = e
+		a.noteIdentity(e)
 		return true, nil
 	})
 	return a, fault.Wrap(op, err)
@@ -123,6 +128,11 @@ func (a *Accounts) backing(e Entry) standing {
 		return max(a.standing(e.Maker(), e.need()), a.memberStanding(e))
 	case Passkey:
 		if e.Credential == nil { // an origin of release 0.4 has passed it on
+			return max(unknown, a.standing(e.Maker(), Need{}))
+		}
+		return a.memberStanding(e)
+	case Identity:
+		if e.Subject == "" { // an origin of release 0.5 has passed it on
 			return max(unknown, a.standing(e.Maker(), Need{}))
 		}
 		return a.memberStanding(e)
@@ -196,6 +206,7 @@ func (a *Accounts) store(e Entry) error {
 		return fault.Wrap(op, err)
 	}
 	a.entries[e.ID] = e
+	a.noteIdentity(e)
 	return nil
 }
 

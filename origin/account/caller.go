@@ -92,9 +92,13 @@ type Caller struct {
 	ExpiresAt time.Time `json:"-"`
 	// Passkey is the id of the one with which a member signed in, if any.
 	Passkey string `json:"-"`
+	// SSO is true for a member who signed in through the single sign-on provider.
+	SSO bool `json:"sso,omitempty"`
 	// SignedInAt is when a member's session began.
 	SignedInAt time.Time `json:"-"`
 
+	identity string    // the id of the entry behind SSO
+	deadline time.Time // when a session with SSO ends
 	proof    proof
 	epoch    int64    // as in Maker
 	withheld []string // scopes that a restricted key may use but not pass on

@@ -1,9 +1,13 @@
 package account
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // A stolen cookie or an unattended computer must not be enough to change who decides on access, or where backups go.
-// Such changes need a confirmed caller: the admin token, or a member who has just signed with a passkey or a wallet.
+// Such changes need a confirmed caller: the admin token, or a member who has just signed with a passkey or a wallet,
+// or has just authenticated at the single sign-on provider.
 //
 // Others can still invite, recover and promote members, and add passkeys. Whatever they create that way is Unvouched,
 // and signing with it confirms nobody.
@@ -27,7 +31,7 @@ type Confirmation string
 const (
 	Confirmed  Confirmation = "confirmed"
 	SignInNow  Confirmation = "sign_in"     // the signature is too old, or there was none
-	NotVouched Confirmation = "not_vouched" // the passkey or the wallet is Unvouched
+	NotVouched Confirmation = "not_vouched" // the passkey, the wallet or the identity is Unvouched
 )
 
 // Confirmation judges a caller, whatever its role.
@@ -47,8 +51,8 @@ func (a *Accounts) confirmation(who Caller) Confirmation {
 	}
 
 	signer := a.entries[who.ID] // which stands for the member's wallet
-	if who.Passkey != "" {
-		signer = a.entries[who.Passkey]
+	if id := who.signedInWith(); id != "" {
+		signer = a.entries[id]
 	}
 
 	switch {
@@ -63,9 +67,9 @@ func (a *Accounts) confirmation(who Caller) Confirmation {
 // isConfirmed needs mu.
 func (a *Accounts) isConfirmed(who Caller) bool { return a.confirmation(who) == Confirmed }
 
-// markUnvouched marks a member's passkeys, and returns those that it has changed. It needs mu.
+// markUnvouched marks a member's passkeys and identities, and returns those that it has changed. It needs mu.
 func (a *Accounts) markUnvouched(member string) (changed []Entry, err error) {
-	for _, p := range a.passkeysOf(member) {
+	for _, p := range slices.Concat(a.passkeysOf(member), a.identitiesOf(member)) {
 		p.Unvouched = true
 		if p, err = a.write(p); err != nil {
 			return changed, err

@@ -1,7 +1,7 @@
-// Package account records who may use an origin's API: members, who sign in with wallets or passkeys, API keys and
-// upload links. It stores only hashes of secrets.
+// Package account records who may use an origin's API: members, who sign in with wallets, passkeys or single sign-on,
+// API keys and upload links. It stores only hashes of secrets.
 //
-// Members, passkeys, keys, invitations and recovery links are replicated: each origin merges the entries of the
+// Members, passkeys, identities, keys, invitations and recovery links are replicated: each origin merges the entries of the
 // others, in any order. Sessions, login links and upload links are local to the origin that issued them. A write is
 // on disk when its call returns.
 //

@@ -19,7 +19,7 @@ const (
 	keepEnded = 400 * 24 * time.Hour
 )
 
-// Entry is a member, a passkey, a key, an invitation or a recovery link, as origins store and exchange it.
+// Entry is a member, a passkey, an identity, a key, an invitation or a recovery link, as origins store and exchange it.
 type Entry struct {
 	ID         string         `json:"id"`
 	Kind       Kind           `json:"kind"`

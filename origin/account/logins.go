@@ -53,11 +53,9 @@ func (a *Accounts) eachLogin(b *kv.Bucket, token []byte, need Need, fn func(Logi
 	var all []Login
 	now := a.cfg.Now()
 	err := each(b, func(key []byte, s session) {
-		if s.Passkey != "" {
-			p, _ := a.find(Passkey, s.Passkey) // one that has ended has no member
-			s.Member = p.Member
-		}
-		if now.Before(s.Until) && (s.Member != "" || sameHash(s.Token, token)) {
+		var err error
+		s.Member, err = a.memberOf(s)
+		if err == nil && now.Before(s.Until) && (s.Member != "" || sameHash(s.Token, token)) {
 			all = append(all, Login{ID: loginID(key, s), Name: s.Name, Maker: s.maker(), Need: need, CreatedAt: s.BeganAt.UTC(), ExpiresAt: s.Until.UTC()})
 		}
 	})

@@ -60,6 +60,9 @@ func (a *Accounts) Join(ctx context.Context, code string, wallet model.Wallet) (
 	i, err := a.invitation(code, Invitation)
 	var member Entry
 	if err == nil {
+		err = a.allowsOtherLogins("")
+	}
+	if err == nil {
 		if was := a.byWallet(wallet); was.ID != "" {
 			err = fault.New(op, fault.Conflict, "this wallet belongs to %s, who is a member already: sign in without the invitation, or choose another wallet", was.Name)
 		}
@@ -77,6 +80,26 @@ func (a *Accounts) Join(ctx context.Context, code string, wallet model.Wallet) (
 	}
 	a.share(ctx, i, member)
 	return member, nil
+}
+
+// useLink ends an invitation and adds its member without a wallet, or ends a recovery link. It returns the Ownership of
+// the member's new passkey or identity, and the entries that it has written. It needs mu.
+func (a *Accounts) useLink(link Entry) (owner Ownership, changed []Entry, err error) {
+	link.Ended = true
+	if link, err = a.write(link); err != nil {
+		return owner, nil, err
+	}
+	changed = append(changed, link)
+	if link.Kind == Recovery {
+		return Ownership{Member: link.Member, RecoveredBy: link.By, Unvouched: link.Unvouched}, changed, nil
+	}
+
+	id := a.unusedID()
+	member, err := a.add(Entry{ID: id, Kind: Member, Name: link.Name, Role: link.Role, Wallet: placeholder(id), By: link.By})
+	if err != nil {
+		return owner, changed, err
+	}
+	return Ownership{Member: id, Unvouched: link.Unvouched}, append(changed, member), nil
 }
 
 // CheckInvitation returns the invitation or recovery link with a code. It fails as JoinWithPasskey does if the code

@@ -28,8 +28,8 @@ const (
 	addWithin = 15 * time.Minute
 )
 
-// Ownership is the part of an entry that ties a passkey or a recovery link to its member. Origins of release 0.4 drop
-// it from the entries that they pass on, so it merges by itself. Only Unvouched changes.
+// Ownership is the part of an entry that ties a passkey, an identity or a recovery link to its member. Older releases
+// drop some of it from the entries that they pass on, so it merges by itself. Only Unvouched changes.
 type Ownership struct {
 	Member string `json:"member,omitempty"` // id
 	// RecoveredBy is the maker of the recovery link that created this passkey, who may have used the link themselves.
@@ -39,11 +39,13 @@ type Ownership struct {
 	Unvouched bool `json:"unvouched,omitempty"`
 	// Credential is nil once the passkey has ended.
 	Credential *webauthn.Credential `json:"credential,omitempty"`
+	// Subject identifies the account of an identity.
+	Subject string `json:"subject_sha256,omitempty"`
 }
 
 func (o Ownership) merge(other Ownership, ended bool) Ownership {
 	merged := Ownership{Member: cmp.Or(o.Member, other.Member), RecoveredBy: cmp.Or(o.RecoveredBy, other.RecoveredBy),
-		Unvouched: o.Unvouched || other.Unvouched}
+		Unvouched: o.Unvouched || other.Unvouched, Subject: cmp.Or(o.Subject, other.Subject)}
 	if !ended {
 		merged.Credential = cmp.Or(o.Credential, other.Credential)
 	}
@@ -143,9 +145,13 @@ func (a *Accounts) addOwnPasskey(by Caller, n NewPasskey) (Entry, error) {
 		return Entry{}, fault.New("origin/account.addOwnPasskey", fault.TooMany,
 			"you have added %d passkeys, which is the limit: ask an owner for a recovery link", maxPasskeysAdded)
 	}
+	return a.addPasskey(a.ownershipFor(by), n)
+}
+
+// ownershipFor returns the Ownership of a passkey or an identity that a member adds. It needs mu.
+func (a *Accounts) ownershipFor(by Caller) Ownership {
 	// Whoever has misused a recovery link must not outlast its passkey by adding another.
-	owner := Ownership{Member: by.ID, RecoveredBy: a.entries[by.Passkey].RecoveredBy, Unvouched: !a.isConfirmed(by)}
-	return a.addPasskey(owner, n)
+	return Ownership{Member: by.ID, RecoveredBy: a.entries[by.Passkey].RecoveredBy, Unvouched: !a.isConfirmed(by)}
 }
 
 // stillSignedIn refuses callers who are not members, or whose passkey ended during the request. It needs mu.
@@ -157,9 +163,9 @@ func (a *Accounts) stillSignedIn(by Caller) error {
 	return cmp.Or(a.stillMay(by, Need{}), a.passkeyStillWorks(by))
 }
 
-// passkeyStillWorks needs mu.
+// passkeyStillWorks refuses a caller whose passkey or identity has ended. It needs mu.
 func (a *Accounts) passkeyStillWorks(by Caller) error {
-	if _, err := a.findLocked(Passkey, by.Passkey); err != nil && by.Passkey != "" {
+	if id := by.signedInWith(); id != "" && !a.works(a.entries[id], a.cfg.Now()) {
 		return fault.New("origin/account.passkeyStillWorks", fault.Forbidden, "%s was signed out during the request", by)
 	}
 	return nil
@@ -168,6 +174,10 @@ func (a *Accounts) passkeyStillWorks(by Caller) error {
 // checkPasskey fails unless a member, who may be new, can get a passkey. It needs mu.
 func (a *Accounts) checkPasskey(member string, n NewPasskey) error {
 	const op = "origin/account.checkPasskey"
+	if err := a.allowsOtherLogins(member); err != nil {
+		return err
+	}
+
 	all := a.listLocked(Passkey)
 	switch {
 	case indexOfCredential(all, n.ID) >= 0:
@@ -219,7 +229,7 @@ func (a *Accounts) removeOwnPasskey(by Caller, id, domain string) (Entry, error)
 	return a.end(p, by.Actor())
 }
 
-// end ends a passkey or a recovery link. It needs mu.
+// end ends a passkey, an identity or a recovery link. It needs mu.
 func (a *Accounts) end(e Entry, by string) (Entry, error) {
 	e.Ended = true
 	e.EndedBy = by
@@ -249,20 +259,10 @@ func (a *Accounts) joinWithPasskey(code string, n NewPasskey) (changed []Entry, 
 	if err := a.checkPasskey(link.Member, n); err != nil {
 		return nil, err
 	}
-	link.Ended = true
-	if link, err = a.write(link); err != nil {
-		return nil, err
-	}
-	changed = append(changed, link)
-	owner := Ownership{Member: link.Member, RecoveredBy: link.By, Unvouched: link.Unvouched}
-	if link.Kind == Invitation {
-		member := a.unusedID()
-		owner = Ownership{Member: member, Unvouched: link.Unvouched}
-		joined, err := a.add(Entry{ID: member, Kind: Member, Name: link.Name, Role: link.Role, Wallet: placeholder(member), By: link.By})
-		if err != nil {
-			return changed, err
-		}
-		changed = append(changed, joined)
+
+	owner, changed, err := a.useLink(link)
+	if err != nil {
+		return changed, err
 	}
 	p, err := a.addPasskey(owner, n)
 	if err != nil {

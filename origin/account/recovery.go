@@ -3,20 +3,21 @@ package account
 import (
 	"cmp"
 	"context"
+	"slices"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
 )
 
-// Recovery is the kind of an entry that lets a member create a passkey without signing in. Its code is used like that
-// of an invitation. Origins of release 0.4 ignore the kind, so they cannot mistake it for one.
+// Recovery is the kind of an entry that lets a member create a passkey, or link an account, without signing in. Its
+// code is used like that of an invitation. Origins of release 0.4 ignore the kind, so they cannot mistake it for one.
 const Recovery Kind = "recovery_link"
 
 // recoveryLife is short, because whoever has the link can act as the member.
 const recoveryLife = 24 * time.Hour
 
 // Recover makes a recovery link, and returns it with its code. The member's earlier links end. Unless keep is set, so
-// do their passkeys, and their sessions and login links at this origin.
+// do their passkeys and identities, and their sessions and login links at this origin.
 func (a *Accounts) Recover(ctx context.Context, by Caller, member string, keep bool) (Entry, string, error) {
 	const op = "origin/account.Recover"
 	secret := newSecret()
@@ -40,6 +41,10 @@ func (a *Accounts) addRecovery(by Caller, id string, keep bool, secretHash []byt
 	if err != nil {
 		return nil, err
 	}
+	if by.SSO && by.ID == id { // the link would outlast the provider's word
+		return nil, fault.New("origin/account.addRecovery", fault.Forbidden, "ask another owner or the operator for your own recovery link")
+	}
+
 	need := toGive(member.Role.Scopes())
 	if err := cmp.Or(by.MayAdmit("member", need.Scopes...), a.stillMay(by, need), a.passkeyStillWorks(by)); err != nil {
 		return nil, err
@@ -47,7 +52,7 @@ func (a *Accounts) addRecovery(by Caller, id string, keep bool, secretHash []byt
 	ending := a.listLocked(Recovery)
 	if !keep {
 		for _, p := range a.entries { // also those that this origin knows only in part
-			if p.Kind == Passkey && !p.Ended && p.By == member.Caller().Actor() {
+			if p.signsIn() && !p.Ended && p.By == member.Caller().Actor() {
 				p.Member = id
 				ending = append(ending, p)
 			}
@@ -72,7 +77,16 @@ func (a *Accounts) addRecovery(by Caller, id string, keep bool, secretHash []byt
 	return changed, nil
 }
 
-// EndRecovered ends a passkey that goes back to a recovery link, and its sessions. The caller must be able to recover its member.
+// signsIn reports whether the entry is a passkey or an identity.
+func (e Entry) signsIn() bool { return e.Kind == Passkey || e.Kind == Identity }
+
+// Recovered returns the passkeys and identities that go back to a recovery link.
+func (a *Accounts) Recovered() []Entry {
+	all := slices.Concat(a.List(Passkey), a.List(Identity))
+	return slices.DeleteFunc(all, func(e Entry) bool { return e.RecoveredBy == "" })
+}
+
+// EndRecovered ends one of them, and its sessions. The caller must be able to recover its member.
 func (a *Accounts) EndRecovered(ctx context.Context, by Caller, id string) error {
 	a.mu.Lock()
 	p, err := a.endRecovered(by, id)
@@ -86,8 +100,8 @@ func (a *Accounts) EndRecovered(ctx context.Context, by Caller, id string) error
 
 // endRecovered needs mu.
 func (a *Accounts) endRecovered(by Caller, id string) (Entry, error) {
-	p, err := a.findLocked(Passkey, id)
-	if err != nil || p.RecoveredBy == "" {
+	p := a.entries[id]
+	if !p.signsIn() || !a.works(p, a.cfg.Now()) || p.RecoveredBy == "" {
 		return Entry{}, fault.New("origin/account.endRecovered", fault.NotFound, "no passkey %.40q from a recovery link", id)
 	}
 	if err := cmp.Or(a.stillMay(by, Need{}), by.mayGive(a.entries[p.Member].Role)); err != nil {
@@ -97,7 +111,7 @@ func (a *Accounts) endRecovered(by Caller, id string) (Entry, error) {
 	return a.end(p, by.Actor())
 }
 
-// memberStanding judges a passkey or a recovery link by its member. A link is good for one role only, because its maker
+// memberStanding judges a passkey, an identity or a recovery link by its member. A link is good for one role only, because its maker
 // may not be allowed to give another. The caller holds mu.
 func (a *Accounts) memberStanding(e Entry) standing {
 	member, known := a.entries[e.Member]

@@ -2,6 +2,7 @@ package account
 
 import (
 	"encoding/json"
+	"slices"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
@@ -25,37 +26,58 @@ type session struct {
 	// Passkey is the id of the one that began the session, which ends with it. Release 0.4 cannot check that. It finds
 	// neither a member nor a token in such a session, and refuses it. A login link has both Member and Passkey.
 	Passkey string `json:"passkey,omitempty"`
-	Name    string `json:"name,omitempty"` // of the operator
+	// Identity is the id of the one that began the session. Such sessions and login links have no Member, so that
+	// release 0.5, which would renew them, refuses them.
+	Identity string `json:"identity,omitempty"`
+	// Deadline is when the provider's word runs out. A login link passes it on. It is zero without an Identity.
+	Deadline time.Time `json:"deadline,omitzero"`
+	Name     string    `json:"name,omitempty"` // of the operator
 	// Token is the hash of the admin token with which the operator's session was made. Another
 	// token ends it.
 	Token   []byte    `json:"token_sha256,omitempty"`
 	BeganAt time.Time `json:"began_at"`
 	Until   time.Time `json:"until"`
 	Epoch   int64     `json:"maker_epoch,omitempty"` // of a login link, as in Maker
-	// Signed is true if a passkey or a wallet began the session, and not a login link.
+	// Signed is true if a passkey, a wallet or a fresh authentication at the provider began the session.
 	Signed bool `json:"signed,omitempty"`
 }
 
 // SignIn begins a session of a member whose wallet has signed. The result is the secret for the cookie.
 func (a *Accounts) SignIn(member Entry) (string, error) {
+	s := session{Member: member.ID, Signed: true}
+	if _, err := a.memberOf(s); err != nil {
+		return "", err
+	}
 	a.used(member)
-	return a.begin(session{Member: member.ID, Signed: true})
+	return a.begin(s)
 }
 
 // SignInWith begins a session of a passkey's member, and returns it with the secret for the cookie.
 func (a *Accounts) SignInWith(passkey Entry) (Caller, string, error) {
 	s := session{Passkey: passkey.ID, BeganAt: a.cfg.Now(), Signed: true}
 	who, err := a.callerOf(s, nil)
+	if fault.KindOf(err) == fault.NotFound {
+		err = fault.New("origin/account.SignInWith", fault.Forbidden, "the passkey has just been removed")
+	}
 	if err != nil {
-		return Caller{}, "", fault.New("origin/account.SignInWith", fault.Forbidden, "the passkey has just been removed")
+		return Caller{}, "", err
 	}
 	cookie, err := a.begin(s)
 	return who, cookie, err
 }
 
+// capped returns the earlier of t and the session's Deadline.
+func (s session) capped(t time.Time) time.Time {
+	if !s.Deadline.IsZero() && s.Deadline.Before(t) {
+		return s.Deadline
+	}
+	return t
+}
+
 func (a *Accounts) begin(s session) (string, error) {
 	now := a.cfg.Now()
-	s.BeganAt, s.Until = now, now.Add(SessionLife)
+	s.BeganAt = now
+	s.Until = s.capped(now.Add(SessionLife))
 	raw, err := json.Marshal(s)
 	if err != nil {
 		return "", fault.Wrap("origin/account.begin", err)
@@ -91,22 +113,45 @@ func (a *Accounts) BySession(cookie string, token []byte) (who Caller, renewed b
 	if who, err = a.callerOf(s, token); err != nil {
 		return who, false, ended
 	}
-	if s.Until.Sub(now) > SessionLife-renewEvery || now.Sub(s.BeganAt) > maxSession-SessionLife {
+	if who.SSO || s.Until.Sub(now) > SessionLife-renewEvery || now.Sub(s.BeganAt) > maxSession-SessionLife {
 		return who, false, nil
 	}
 	return who, true, fault.Wrap(op, a.renew(cookie, now))
 }
 
-func (a *Accounts) callerOf(s session, token []byte) (Caller, error) {
+// memberOf returns the id of a session's member, empty for the operator. It fails with NotFound if the passkey or the
+// identity that began the session has ended, and with Forbidden if the member must use single sign-on instead.
+func (a *Accounts) memberOf(s session) (string, error) {
+	a.mu.RLock()
+	defer a.mu.RUnlock()
+	if s.Identity != "" {
+		identity, err := a.findLocked(Identity, s.Identity)
+		return identity.Member, err
+	}
+
 	if s.Passkey != "" {
-		p, err := a.find(Passkey, s.Passkey)
+		passkey, err := a.findLocked(Passkey, s.Passkey)
 		if err != nil {
-			return Caller{}, err
+			return "", err
 		}
-		a.used(p)
-		s.Member = p.Member
+		s.Member = passkey.Member
 	}
 	if s.Member == "" {
+		return "", nil
+	}
+	return s.Member, a.allowsOtherLogins(s.Member)
+}
+
+func (a *Accounts) callerOf(s session, token []byte) (Caller, error) {
+	member, err := a.memberOf(s)
+	if err != nil {
+		return Caller{}, err
+	}
+	if p, err := a.find(Passkey, s.Passkey); err == nil {
+		a.used(p)
+	}
+
+	if member == "" {
 		if !sameHash(s.Token, token) {
 			return Caller{}, fault.New("origin/account.callerOf", fault.Unauthorized, "the admin token was replaced")
 		}
@@ -115,7 +160,7 @@ func (a *Accounts) callerOf(s session, token []byte) (Caller, error) {
 		who.proof = noProof // only a login link begins such a session
 		return who, nil
 	}
-	e, err := a.find(Member, s.Member)
+	e, err := a.find(Member, member)
 	if err != nil {
 		return Caller{}, err
 	}
@@ -123,6 +168,9 @@ func (a *Accounts) callerOf(s session, token []byte) (Caller, error) {
 	who := e.Caller()
 	who.Passkey = s.Passkey
 	who.SignedInAt = s.BeganAt
+	who.SSO = s.Identity != ""
+	who.identity = s.Identity
+	who.deadline = s.Deadline
 	if s.Signed {
 		who.proof = bySignature
 	}
@@ -168,10 +216,13 @@ func (a *Accounts) LoginLink(who Caller, token []byte) (code string, until time.
 	const op = "origin/account.LoginLink"
 	now := a.cfg.Now().UTC().Truncate(time.Second)
 	s := session{Member: who.ID, Passkey: who.Passkey, Name: who.Name, Epoch: who.epoch, BeganAt: now, Until: now.Add(linkLife)}
-	switch who.Kind {
-	case Admin:
+	switch {
+	case who.Kind == Admin:
 		s.Token = token
-	case Member:
+	case who.SSO:
+		s = session{Identity: who.identity, Deadline: who.deadline, Epoch: who.epoch, BeganAt: now}
+		s.Until = s.capped(now.Add(linkLife))
+	case who.Kind == Member:
 		s.Name = ""
 	default:
 		return "", until, fault.New(op, fault.Forbidden, "only members and the admin token can create login links")
@@ -207,13 +258,17 @@ func (a *Accounts) UseLoginLink(code, name string, token []byte) (Caller, string
 	if err == nil {
 		who, err = a.callerOf(s, token)
 	}
-	if err != nil && fault.KindOf(err) != fault.NotFound && fault.KindOf(err) != fault.Unauthorized {
+	hasEnded := slices.Contains([]fault.Kind{fault.NotFound, fault.Unauthorized, fault.Forbidden}, fault.KindOf(err))
+	if err != nil && !hasEnded {
 		return Caller{}, "", fault.Wrap(op, err)
 	}
-	if err != nil || !a.cfg.Now().Before(s.Until) || !a.Valid(s.maker(), toLogIn()) {
+
+	named := s
+	named.Member = who.ID // a link with an Identity has none
+	if err != nil || !a.cfg.Now().Before(s.Until) || !a.Valid(named.maker(), toLogIn()) {
 		return Caller{}, "", fault.New(op, fault.Forbidden, "this login link has expired, or was used or revoked: make a new one (streamgate studio)")
 	}
-	if s.Member == "" && name != "" {
+	if who.Kind == Admin && name != "" {
 		s.Name, who.Name = name, name
 	}
 	cookie, err := a.begin(s)

@@ -45,6 +45,11 @@ func (s *Server) protectFor(r rest.Route, authenticate authenticator) rest.Handl
 			ctx, done = s.whileAllowed(ctx, r, req, authenticate)
 			defer done()
 		}
+		if left, hasDeadline := s.Accounts.TimeLeft(who); hasDeadline && r.Stream {
+			var cancel func()
+			ctx, cancel = context.WithTimeout(ctx, left)
+			defer cancel()
+		}
 		return inner(w, req.WithContext(ctx))
 	}
 }

@@ -14,6 +14,7 @@ import (
 // somebody has signed in, or may watch.
 var unaudited = []string{"POST /v1/login/nonce", "POST /v1/login/verify", "POST /v1/login/invitation", "POST /v1/login/link", "POST /v1/logout",
 	"POST /v1/login/passkey/challenge", "POST /v1/login/passkey/verify", "POST /v1/login/passkey/join",
+	"POST /v1/login/sso/begin", "POST /v1/login/sso/finish",
 	"POST /v1/gates:compare", "POST /v1/videos:countLoss", "POST /v1/claims:resend", "POST /v1/claims:readRecovery",
 	"POST /v1/gates:explain", "POST /v1/gates:decide", "POST /v1/gates:estimate", "POST /v1/gates:count", "POST /v1/gates:describe", "POST /v1/uploads:check", "POST /v1/sales:prepare", "POST /v1/viewer_links:prepare", "POST /v1/viewer_sessions",
 	"POST /v1/videos/{video}/captions:read", "POST /v1/videos/{video}/chapters:read", "POST /v1/wallets:read",

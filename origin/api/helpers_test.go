@@ -29,6 +29,8 @@ import (
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/node/demo/fakestripe"
 	"github.com/streamgate/streamgate/origin/account"
+	"github.com/streamgate/streamgate/origin/account/oidc"
+	"github.com/streamgate/streamgate/origin/account/oidc/oidctest"
 	"github.com/streamgate/streamgate/origin/api"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/catalog/series"
@@ -99,9 +101,11 @@ type origin struct {
 	setup      setupCounter
 	skew       atomic.Int64 // how far the clock of the accounts is ahead
 	codes      chan mail.Code
+	idp        *oidctest.Provider // nil without withSSO
+	sso        *oidc.Provider
 }
 
-func open(t *testing.T, cl cluster) *origin {
+func open(t *testing.T, cl cluster, options ...func(*origin)) *origin {
 	t.Helper()
 	db, err := kv.Open(kv.Config{})
 	must(t, err)
@@ -136,6 +140,9 @@ func open(t *testing.T, cl cluster) *origin {
 	must(t, err)
 	w.ca, err = tlsutil.NewAuthority(t.TempDir())
 	must(t, err)
+	for _, option := range options {
+		option(w)
+	}
 	w.serve(db, rest.NewMetrics(reg), cl)
 	return w
 }
@@ -184,7 +191,7 @@ func (w *origin) serve(db *kv.DB, m *rest.Metrics, cl cluster) {
 		Series:   allSeries, Cluster: cl, Builder: finder{}, Previews: w.previews(db), Passes: collections,
 		Labels: labels, Audit: w.catalog, Events: w.events, Activity: w.activity, Statistics: w.statistics,
 		Webhooks: w.webhooks, Viewers: w.viewers(), Client: []byte("a package"), Accounts: w.accounts, Wallets: signers{},
-		Passkeys: w.passkeys(), Customers: directory, Viewings: w.viewings, Traces: traces,
+		Passkeys: w.passkeys(), SSO: w.sso, Customers: directory, Viewings: w.viewings, Traces: traces,
 		Setup: &w.setup, Monitor: w.monitor(db, outbox), Mail: outbox, Logins: logins, Cards: byCard, Losses: losses, Money: w.money,
 		Replies: w.catalog, Uploads: w.uploads, Checks: w.checks(), Archive: w.archive, Inbox: w.inbox, Metrics: m})
 	must(t, err)

@@ -21,14 +21,28 @@ type member struct {
 	CreatedBy  string       `json:"created_by"` // who invited them
 	LastSeenAt *time.Time   `json:"last_seen_at"`
 	Passkeys   int          `json:"passkeys"`
+	// SSO is missing unless they have linked an account.
+	SSO string `json:"sso,omitempty"`
 }
 
 // memberPresenter returns a function that describes members.
 func (s *Server) memberPresenter() func(account.Entry) member {
 	passkeys := s.Accounts.Passkeys()
 	return func(e account.Entry) member {
-		return member{e.ID, e.Name, evm.Checksum(e.OwnWallet()), e.Role, e.CreatedAt, e.By, orNull(e.LastUsed()), len(passkeys[e.ID])}
+		return member{e.ID, e.Name, evm.Checksum(e.OwnWallet()), e.Role, e.CreatedAt, e.By, orNull(e.LastUsed()), len(passkeys[e.ID]), s.linkState(e)}
 	}
+}
+
+// linkState says whether a member's linked account is at this origin's provider.
+func (s *Server) linkState(e account.Entry) string {
+	issuer := s.Accounts.IssuerOf(e.ID)
+	switch {
+	case issuer == "":
+		return ""
+	case s.SSO != nil && issuer == s.SSO.Settings().Issuer:
+		return "linked"
+	}
+	return "other_provider"
 }
 
 // invitation is an invitation in answers. Only the answer that makes it has the URL.

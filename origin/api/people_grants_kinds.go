@@ -121,11 +121,9 @@ func (s *Server) eachEntry(kind account.Kind) func(context.Context, func(grant))
 }
 
 func (s *Server) eachRecoveredPasskey(_ context.Context, fn func(grant)) error {
-	for _, p := range s.Accounts.List(account.Passkey) {
-		if p.RecoveredBy != "" {
-			member, _ := s.Accounts.Actor(p.By)
-			fn(grant{ID: p.ID, Name: member.Name, CreatedBy: p.RecoveredBy, CreatedAt: p.CreatedAt})
-		}
+	for _, p := range s.Accounts.Recovered() {
+		member, _ := s.Accounts.Actor(p.By)
+		fn(grant{ID: p.ID, Name: member.Name, CreatedBy: p.RecoveredBy, CreatedAt: p.CreatedAt})
 	}
 	return nil
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/internal/textfile"
 	"github.com/streamgate/streamgate/origin/account"
+	"github.com/streamgate/streamgate/origin/api/sso"
 	"github.com/streamgate/streamgate/origin/rest"
 )
 
@@ -35,7 +36,10 @@ type Challenge struct {
 
 // loginRoutes are open to everybody.
 func (s *Server) loginRoutes() []rest.Route {
-	return []rest.Route{
+	singleSignOn := sso.Handlers{Provider: s.SSO, Accounts: s.Accounts, Page: s.studio(Studio.Page), ByCookie: s.byCookie,
+		SignedIn: s.signedIn, NotAMember: func(detail string) error { return notAMember(detail) }}
+
+	return append([]rest.Route{
 		{Pattern: "GET /v1/login/current", Handle: s.currentLogin},
 		{Pattern: "POST /v1/login/nonce", Handle: s.loginNonce},
 		{Pattern: "POST /v1/login/verify", Handle: s.loginVerify},
@@ -45,7 +49,7 @@ func (s *Server) loginRoutes() []rest.Route {
 		{Pattern: "POST /v1/login/passkey/verify", Handle: s.loginByPasskey},
 		{Pattern: "POST /v1/login/passkey/join", Handle: s.joinByPasskey},
 		{Pattern: "POST /v1/logout", Handle: s.logout},
-	}
+	}, singleSignOn.Routes()...)
 }
 
 // readOwnPage reads the JSON of a request that only the studio's page may make.
@@ -219,7 +223,7 @@ func (s *Server) pageURL(r *http.Request) string {
 	return "https://" + r.Host + "/"
 }
 
-// notAMember is the error for a wallet or a passkey that no member has.
+// notAMember is the error for a wallet, a passkey or an account that no member has.
 type notAMember string
 
 // Error says what to do.

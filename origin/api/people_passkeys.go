@@ -166,7 +166,7 @@ func (s *Server) recoverMember(w http.ResponseWriter, r *http.Request) error {
 	if err := rest.ReadJSON(w, r, &in); err != nil {
 		return err
 	}
-	if err := s.Passkeys.Available(); err != nil {
+	if err := s.Passkeys.Available(); err != nil && s.SSO == nil {
 		return err
 	}
 	link, code, err := s.Accounts.Recover(r.Context(), account.CallerOf(r.Context()), r.PathValue("member"), in.Keep)

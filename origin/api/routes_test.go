@@ -48,7 +48,7 @@ func TestEveryRouteButHealthAndOpenAPINeedsTheToken(t *testing.T) {
 					continue
 				}
 				if path == "/" || path == "/claim" || path == "/recover" || path == "/buy" || strings.HasPrefix(path, "/pass/") ||
-					slices.Contains([]string{"/terms", "/privacy", "/legal-notice", "/cancel", "/withdraw"}, path) ||
+					slices.Contains([]string{"/terms", "/privacy", "/legal-notice", "/cancel", "/withdraw", "/sso"}, path) ||
 					path == "/account" || strings.HasPrefix(path, "/v1/account:") ||
 					strings.HasPrefix(path, "/studio/") || strings.HasPrefix(path, "/ipfs/") { // open to anybody if they are enabled
 					if a.StatusCode != 404 {

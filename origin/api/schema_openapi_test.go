@@ -35,7 +35,7 @@ func TestOpenAPIMatchesTheRoutes(t *testing.T) {
 			open := op.Security != nil && len(*op.Security) == 0
 			if isOpen := path == "/healthz" || path == "/readyz" || path == "/openapi.json" || path == "/client.tgz" || path == "/v1/logout" || path == "/" ||
 				path == "/claim" || path == "/recover" || strings.HasPrefix(path, "/v1/claims") ||
-				slices.Contains([]string{"/terms", "/privacy", "/legal-notice", "/cancel", "/withdraw"}, path) ||
+				slices.Contains([]string{"/terms", "/privacy", "/legal-notice", "/cancel", "/withdraw", "/sso"}, path) ||
 				strings.HasPrefix(path, "/v1/cancellations") ||
 				path == "/account" || strings.HasPrefix(path, "/v1/account:") ||
 				path == "/buy" || strings.HasPrefix(path, "/pass/") || path == "/v1/cards/webhook" || strings.HasPrefix(path, "/v1/checkouts") ||

@@ -17,6 +17,7 @@ import (
 	"github.com/streamgate/streamgate/internal/net/forwarded"
 	"github.com/streamgate/streamgate/origin/access/siteviewer"
 	"github.com/streamgate/streamgate/origin/account"
+	"github.com/streamgate/streamgate/origin/account/oidc"
 	"github.com/streamgate/streamgate/origin/account/webauthn"
 	"github.com/streamgate/streamgate/origin/api/rpc"
 	"github.com/streamgate/streamgate/origin/api/schema"
@@ -86,7 +87,7 @@ type Config struct {
 	Log             *zap.Logger
 }
 
-// Parts are the services that the API calls. All but Gateway, Studio, Client, Passes, Cards, Logins and Mail are required.
+// Parts are the services that the API calls. All but Gateway, Studio, Client, Passes, Cards, Logins, Mail and SSO are required.
 type Parts struct {
 	Videos      Videos
 	Posters     Posters
@@ -103,6 +104,7 @@ type Parts struct {
 	Accounts *account.Accounts
 	Wallets  Wallets
 	Passkeys *webauthn.Verifier
+	SSO      *oidc.Provider // nil without single sign-on
 	Events   Events
 	Replies  Replies
 	Uploads  Uploads

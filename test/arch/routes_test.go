@@ -29,7 +29,8 @@ func portOf(f file) string {
 		return ""
 	case f.dir == "origin/api/edgeapi", f.dir == "origin/workers/dispatch", f.dir == "cluster/admission":
 		return "Origins: port for nodes"
-	case f.dir == "origin/api", f.dir == "origin/api/setup", f.dir == "origin/api/shop", f.dir == "origin/api/status":
+	case f.dir == "origin/api", f.dir == "origin/api/setup", f.dir == "origin/api/shop", f.dir == "origin/api/sso",
+		f.dir == "origin/api/status":
 		return creatorsPort
 	case f.dir == "edge/server":
 		return "Edges: port for viewers"

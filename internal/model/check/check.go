@@ -19,6 +19,7 @@ const (
 	Backups       Name = "backups"
 	Videos        Name = "videos"
 	Nodes         Name = "nodes"
+	SSO           Name = "sso" // only on sites that use single sign-on
 	Alerts        Name = "alerts"
 )
 

@@ -250,6 +250,7 @@ export type Name =
   | 'signOutCustomer'
   | 'signOutOfAccount'
   | 'signOutOfAccountEverywhere'
+  | 'ssoPage'
   | 'startCheckout'
   | 'startPreview'
   | 'startRollout'

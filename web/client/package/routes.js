@@ -238,6 +238,7 @@ export const routes = {
   signOutCustomer: {"method":"POST","path":"/v1/customers/{customer}:signOut","once":true},
   signOutOfAccount: {"method":"POST","path":"/v1/account:signOut"},
   signOutOfAccountEverywhere: {"method":"POST","path":"/v1/account:signOutAll"},
+  ssoPage: {"method":"GET","path":"/sso"},
   startCheckout: {"method":"POST","path":"/v1/checkouts"},
   startPreview: {"method":"POST","path":"/v1/videos/{video}/previews","once":true},
   startRollout: {"method":"POST","path":"/v1/rollouts","once":true},

@@ -1720,8 +1720,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Make a link with which a member creates a new passkey
-         * @description Their passkeys end at once, as do their sessions at this origin. The caller needs all scopes of the member's role.
+         * Make a link with which a member creates a new passkey, or links an account for single sign-on
+         * @description Their passkeys and their linked account end at once, as do their sessions at this origin. The caller needs all scopes of the member's role.
          */
         post: operations["recoverMember"];
         delete?: never;
@@ -3519,6 +3519,83 @@ export interface paths {
          * @description The code works once.
          */
         post: operations["joinByPasskey"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/sso": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the studio's page for the single sign-on provider's answer
+         * @description This is the redirect URI. The page passes its query to POST /v1/login/sso/finish.
+         */
+        get: operations["ssoPage"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/login/sso": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the single sign-on provider */
+        get: operations["getSSO"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/login/sso/begin": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Begin to sign in through the single sign-on provider
+         * @description The attempt works once, within ten minutes, in the browser that gets its cookie.
+         */
+        post: operations["beginSSO"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/login/sso/finish": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Sign in with the single sign-on provider's answer
+         * @description The fields are the query with which the provider has sent the browser back.
+         */
+        post: operations["finishSSO"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5376,7 +5453,7 @@ export interface components {
         };
         /** @description The state of one thing that the site needs. */
         SiteCheck: {
-            /** @description chain, paying_account, cards, mail, backups, videos, nodes or alerts. Later releases may add more. */
+            /** @description chain, paying_account, cards, mail, backups, videos, nodes, sso or alerts. Later releases may add more. */
             name: string;
             /**
              * @description A warning needs attention or is untried; off is not set up.
@@ -7059,8 +7136,10 @@ export interface components {
             test: boolean;
             /** @description The site whose viewers a key acts for. */
             site?: string;
+            /** @description True for a member who signed in through the single sign-on provider. */
+            sso?: boolean;
         };
-        /** @description Somebody who signs in with a wallet or a passkey. */
+        /** @description Somebody who signs in with a wallet, a passkey or single sign-on. */
         Member: {
             id: string;
             name: string;
@@ -7078,6 +7157,11 @@ export interface components {
             last_seen_at: string | null;
             /** @description How many they have. */
             passkeys?: number;
+            /**
+             * @description Missing unless they have linked an account for single sign-on, which is then their only way in. With other_provider, it is not at this origin's provider, and they need a recovery link.
+             * @enum {string}
+             */
+            sso?: "linked" | "other_provider";
         };
         /** @description An invitation to become a member. */
         Invitation: {
@@ -12375,7 +12459,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Somebody who signs in with a wallet or a passkey. */
+            /** @description Somebody who signs in with a wallet, a passkey or single sign-on. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -15894,6 +15978,127 @@ export interface operations {
         };
         responses: {
             /** @description Signed in. The answer sets the cookie `__Host-studio`. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Caller"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    ssoPage: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The page. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/html": string;
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    getSSO: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description What the sign-in page shows. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description what the button calls the provider */
+                        name: string;
+                        /** @description wallets and passkeys are refused */
+                        required: boolean;
+                        /** @description the only address of the studio at which it works */
+                        url: string;
+                    };
+                };
+            };
+            /** @description The origin has none. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    beginSSO: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /** @description the code after `#invitation=` in the URL of an invitation or a recovery link */
+                    invitation?: string;
+                    /** @description link the account to the member who has signed in within 15 minutes */
+                    link?: boolean;
+                    /** @description have the provider ask for an account, even if it has a session */
+                    prompt?: boolean;
+                };
+            };
+        };
+        responses: {
+            /** @description The answer sets the cookie `__Host-studio-sso`. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description where to send the browser */
+                        url: string;
+                    };
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    finishSSO: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    state: string;
+                    code?: string;
+                    error?: string;
+                    error_description?: string;
+                };
+            };
+        };
+        responses: {
+            /** @description Signed in for eight hours. The answer sets the cookie `__Host-studio`. */
             200: {
                 headers: {
                     [name: string]: unknown;

@@ -13,12 +13,14 @@ import { Navigation, useFirstPage } from './navigation';
 import { go, to, useRoute } from './route';
 import { byLink, codeInAddress, forgetInvitation, takeCode } from './signin/login';
 import { useSession } from './signin/session';
+import { promptNextTime, takeAnswer, whyRefused } from './signin/sso';
 import { SetupPrompt } from './setup/prompt';
 import { FailureBanner } from './status/banner';
 import { Steps } from './upload/steps';
 import type { Me } from './types';
 import { RefreshWho, Who } from './signin/who';
 
+const finishSSO = takeAnswer();
 const code = takeCode();
 // A link that is pasted into an open tab changes only the hash.
 addEventListener('hashchange', () => codeInAddress() && location.reload());
@@ -43,12 +45,22 @@ const SetupPage = lazy('setup', async () => (await import('./setup/page')).Setup
 const People = lazy('people', async () => (await import('./people/page')).People);
 const Passkeys = lazy('passkeys', async () => (await import('./people/passkeys')).Passkeys);
 
+function forgetCode(): void {
+  delete code.invitation;
+  forgetInvitation();
+}
+
 /** The whole studio. */
 export function App(): JSX.Element {
   const { me, ended, error, refresh: ask } = useSession();
   const [problem, setProblem] = useState<string>();
+  const [refusal, setRefusal] = useState<string>(); // of single sign-on
   useEffect(() => {
     void (async () => {
+      await finishSSO?.().then(forgetCode, (e) => {
+        promptNextTime();
+        setRefusal(whyRefused(e));
+      });
       if (code.login) await byLink(code.login).catch((e) => setProblem(e instanceof Problem ? t('This link has been used or is too old. Ask for a new one.') : words(e)));
       await ask();
     })();
@@ -57,24 +69,31 @@ export function App(): JSX.Element {
   if (!me) return <main id="main" aria-busy="true" />;
   if (me === 'nobody' || code.invitation) {
     const entered = (): void => {
-      delete code.invitation;
-      forgetInvitation();
+      forgetCode();
+      setRefusal(undefined);
       void ask();
     };
-    return <SignInPage invitation={code.invitation} problem={problem} entered={entered} />;
+    return <SignInPage invitation={code.invitation} problem={problem ?? refusal} entered={entered} />;
   }
   const kept = t('Your session has ended. Sign in again, and your unsaved changes will still be there.');
   return (
     <Who.Provider value={me}>
-      {ended && <SignInPage problem={kept} entered={() => void ask()} />}
+      {ended && <SignInPage problem={kept} keepsPage entered={() => void ask()} />}
       <RefreshWho.Provider value={ask}>
-        <div hidden={ended}><Inside me={me} /></div>
+        <div hidden={ended}><Inside me={me} refusal={refusal} dismiss={() => setRefusal(undefined)} /></div>
       </RefreshWho.Provider>
     </Who.Provider>
   );
 }
 
-function Inside({ me }: { me: Me }): JSX.Element {
+interface InsideProps {
+  me: Me;
+  /** Why linking an account, or confirming with it, has failed. */
+  refusal: string | undefined;
+  dismiss: () => void;
+}
+
+function Inside({ me, refusal, dismiss }: InsideProps): JSX.Element {
   const route = useRoute();
   const firstPage = useFirstPage(me, route.length === 0);
   const [first = firstPage, id = '', part = ''] = route;
@@ -83,9 +102,10 @@ function Inside({ me }: { me: Me }): JSX.Element {
   useEffect(() => {
     if (before.current === route.join('/')) return;
     before.current = route.join('/');
+    dismiss();
     scrollTo(0, 0);
     main.current?.focus({ preventScroll: true }); // so that a screen reader begins to read here
-  }, [route]);
+  }, [route, dismiss]);
   return (
     <>
       <button type="button" class="skip" onClick={() => main.current?.focus()}>{t('Skip to the page')}</button>
@@ -95,7 +115,10 @@ function Inside({ me }: { me: Me }): JSX.Element {
         <AccountMenu me={me} />
       </header>
       {first !== 'status' && <FailureBanner />}
-      <main id="main" ref={main} tabIndex={-1}>{page(me, first, id, part)}</main>
+      <main id="main" ref={main} tabIndex={-1}>
+        {refusal && <p class="notice bad lower" role="alert">{refusal}</p>}
+        {page(me, first, id, part)}
+      </main>
     </>
   );
 }

@@ -89,6 +89,8 @@ export interface Me {
   name?: string;
   wallet?: string;
   role?: string;
+  /** A member who signed in through the single sign-on provider. */
+  sso?: boolean;
   scopes: string[];
 }
 

@@ -40,7 +40,9 @@ type Caller struct {
 	// True for a test key.
 	Test bool `protobuf:"varint,7,opt,name=test,proto3" json:"test,omitempty"`
 	// The site whose viewers a key acts for.
-	Site          *string `protobuf:"bytes,8,opt,name=site,proto3,oneof" json:"site,omitempty"`
+	Site *string `protobuf:"bytes,8,opt,name=site,proto3,oneof" json:"site,omitempty"`
+	// True for a member who signed in through the single sign-on provider.
+	Sso           *bool `protobuf:"varint,9,opt,name=sso,proto3,oneof" json:"sso,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -131,7 +133,14 @@ func (x *Caller) GetSite() string {
 	return ""
 }
 
-// Somebody who signs in with a wallet or a passkey.
+func (x *Caller) GetSso() bool {
+	if x != nil && x.Sso != nil {
+		return *x.Sso
+	}
+	return false
+}
+
+// Somebody who signs in with a wallet, a passkey or single sign-on.
 type Member struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Id    string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
@@ -145,7 +154,10 @@ type Member struct {
 	// Accurate to 5 minutes. Null if never.
 	LastSeenAt *timestamppb.Timestamp `protobuf:"bytes,7,opt,name=last_seen_at,json=lastSeenAt,proto3" json:"last_seen_at,omitempty"`
 	// How many they have.
-	Passkeys      *int32 `protobuf:"varint,8,opt,name=passkeys,proto3,oneof" json:"passkeys,omitempty"`
+	Passkeys *int32 `protobuf:"varint,8,opt,name=passkeys,proto3,oneof" json:"passkeys,omitempty"`
+	// Missing unless they have linked an account for single sign-on, which is then their only way in. With
+	// other_provider, it is not at this origin's provider, and they need a recovery link.
+	Sso           *string `protobuf:"bytes,9,opt,name=sso,proto3,oneof" json:"sso,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -234,6 +246,13 @@ func (x *Member) GetPasskeys() int32 {
 		return *x.Passkeys
 	}
 	return 0
+}
+
+func (x *Member) GetSso() string {
+	if x != nil && x.Sso != nil {
+		return *x.Sso
+	}
+	return ""
 }
 
 // An invitation to become a member.
@@ -966,7 +985,7 @@ var File_streamgate_api_v1_people_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_people_proto_rawDesc = "" +
 	"\n" +
-	"\x1estreamgate/api/v1/people.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xb0\x02\n" +
+	"\x1estreamgate/api/v1/people.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xcf\x02\n" +
 	"\x06Caller\x12/\n" +
 	"\x04kind\x18\x01 \x01(\tB\x1b\x8a\xe7\x18\x17\x12\x15admin member key linkR\x04kind\x12\x13\n" +
 	"\x02id\x18\x02 \x01(\tH\x00R\x02id\x88\x01\x01\x12\x17\n" +
@@ -978,12 +997,14 @@ const file_streamgate_api_v1_people_proto_rawDesc = "" +
 	"MemberRoleH\x03R\x04role\x88\x01\x01\x12\x16\n" +
 	"\x06scopes\x18\x06 \x03(\tR\x06scopes\x12\x12\n" +
 	"\x04test\x18\a \x01(\bR\x04test\x12\x17\n" +
-	"\x04site\x18\b \x01(\tH\x04R\x04site\x88\x01\x01B\x05\n" +
+	"\x04site\x18\b \x01(\tH\x04R\x04site\x88\x01\x01\x12\x15\n" +
+	"\x03sso\x18\t \x01(\bH\x05R\x03sso\x88\x01\x01B\x05\n" +
 	"\x03_idB\a\n" +
 	"\x05_nameB\t\n" +
 	"\a_walletB\a\n" +
 	"\x05_roleB\a\n" +
-	"\x05_site\"\xc7\x02\n" +
+	"\x05_siteB\x06\n" +
+	"\x04_sso\"\x83\x03\n" +
 	"\x06Member\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12%\n" +
@@ -998,8 +1019,10 @@ const file_streamgate_api_v1_people_proto_rawDesc = "" +
 	"created_by\x18\x06 \x01(\tR\tcreatedBy\x12D\n" +
 	"\flast_seen_at\x18\a \x01(\v2\x1a.google.protobuf.TimestampB\x06\x8a\xe7\x18\x02p\x01R\n" +
 	"lastSeenAt\x12\x1f\n" +
-	"\bpasskeys\x18\b \x01(\x05H\x00R\bpasskeys\x88\x01\x01B\v\n" +
-	"\t_passkeys\"\x8a\x02\n" +
+	"\bpasskeys\x18\b \x01(\x05H\x00R\bpasskeys\x88\x01\x01\x122\n" +
+	"\x03sso\x18\t \x01(\tB\x1b\x8a\xe7\x18\x17\x12\x15linked other_providerH\x01R\x03sso\x88\x01\x01B\v\n" +
+	"\t_passkeysB\x06\n" +
+	"\x04_sso\"\x8a\x02\n" +
 	"\n" +
 	"Invitation\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +

@@ -7,7 +7,7 @@ import { relative } from '../format';
 import { t } from '../lang';
 import { useAct, useLoad } from '../use';
 
-interface Grant {
+export interface Grant {
   kind: string;
   id: string;
   name?: string;
@@ -46,7 +46,7 @@ function kindName(kind: string): string {
     case 'recovery_link':
       return t('Recovery link');
     case 'recovered_passkey':
-      return t('Passkey from a recovery link');
+      return t('Sign-in from a recovery link');
     case 'studio_session':
       return t('Studio session');
     case 'upload_link':
@@ -110,7 +110,7 @@ function revokeAllQuestion(grants: Grant[]): string {
 const revocable = (g: Grant): boolean => g.kind !== 'member' && g.kind !== 'node' && !g.paused;
 
 /** Loads grants, again whenever `version` changes. */
-function useGrants(query: string, version: unknown, size = 200): { page: Page | undefined; error: unknown } {
+export function useGrants(query: string, version: unknown, size = 200): { page: Page | undefined; error: unknown } {
   const { data, error, reload } = useLoad<Page>(`/v1/grants?page_size=${size}&${query}`);
   const [first] = useState(version);
   useEffect(() => {
@@ -189,7 +189,7 @@ function Rows({ page, may, actor, changed }: Shared & { page: Page }): JSX.Eleme
 
 /** What still works of the things that a member or key created, with one step to revoke it. */
 export function CreatedBy({ maker, close, ...shared }: Shared & { maker: Maker; close: () => void }): JSX.Element {
-  const kinds = `invitation,key,member,node,viewer_session,webhook,${temporary},${money}`;
+  const kinds = `invitation,key,member,node,recovered_passkey,viewer_session,webhook,${temporary},${money}`;
   const { page, error } = useGrants(`kind=${kinds}&created_by=${encodeURIComponent(maker.actor)}`, shared.version);
   // Linked wallets can be many, so they are only mentioned.
   const links = useGrants(`kind=viewer_link&created_by=${encodeURIComponent(maker.actor)}`, shared.version, 1);

@@ -8,11 +8,13 @@ import { relative } from '../format';
 import { t } from '../lang';
 import { CreatedBy, LinksAndSessions, type Maker, MoneyGrants, useCreators } from './grants';
 import { type Key, Keys } from './keys';
+import { useLeftBehind } from './leftbehind';
 import { Recovery } from './recovery';
 import { type Hook, Webhooks } from './webhooks';
 import { Vouching } from '../setup/vouching';
 import type { Me } from '../types';
 import { useAct, useLoad } from '../use';
+import { type Provider, useProvider } from '../signin/sso';
 import { useMay } from '../signin/who';
 
 interface Member {
@@ -21,6 +23,7 @@ interface Member {
   wallet: string;
   role: string;
   passkeys?: number;
+  sso?: 'linked' | 'other_provider';
   last_seen_at?: string | null;
 }
 
@@ -63,10 +66,21 @@ function roleQuestion(name: string, role: string): string {
 }
 
 /** How a member signs in. Those without a wallet have the zero address. */
-function waysOf({ wallet, passkeys }: Member): string {
+function waysOf({ wallet, passkeys, sso }: Member, provider: Provider | undefined): string {
+  if (sso === 'linked') return t('Single sign-on');
+  if (sso || provider?.required) return t('Needs a recovery link to sign in');
+
   const ways = [!/^0x0+$/.test(wallet) && short(wallet), passkeys && t('{n} passkeys', { n: passkeys })];
-  return ways.filter(Boolean).join(', ') || t('Needs a recovery link to sign in');
+  const own = ways.filter(Boolean).join(', ');
+  if (!own) return t('Needs a recovery link to sign in');
+  return provider ? t('{ways}, without single sign-on', { ways: own }) : own;
 }
+
+const whenDisabled = ({ name }: Provider): string =>
+  t(
+    'Whoever is disabled at {name} is signed out within eight hours. Their keys, invitations and other grants keep working until you revoke them here.',
+    { name },
+  );
 
 /** The page "People". */
 export function People({ me }: { me: Me }): JSX.Element {
@@ -86,6 +100,8 @@ export function People({ me }: { me: Me }): JSX.Element {
   };
   const keyCreator = useCreators('key', keys.data, show('keys'));
   const hookCreator = useCreators('webhook', hooks.data, show('webhooks'));
+  const provider = useProvider();
+  const leftBehind = useLeftBehind(keys.data);
   if (members.error && !members.data) return <Failed error={members.error} again={members.reload} />;
   // A removal or demotion can change every list of the page.
   const changed = (): void => {
@@ -103,16 +119,28 @@ export function People({ me }: { me: Me }): JSX.Element {
     <>
       <div class="head"><div><h1>{t('People and programs')}</h1><p>{t('Who may do what in this studio. Viewers are not here: their pass is their key.')}</p></div></div>
       <section class="topic">
-        <div><h2>{t('People')}</h2><p class="note">{t('Every change in the studio carries the name of who made it.')}</p></div>
         <div>
-          {may && <Invite invited={invitations.reload} />}
+          <h2>{t('People')}</h2>
+          <p class="note">{t('Every change in the studio carries the name of who made it.')}</p>
+          {provider && <p class="note up1">{whenDisabled(provider)}</p>}
+        </div>
+        <div>
+          {may && <Invite provider={provider} invited={changed} />}
           <Fault error={act.error} />
           {created('people')}
           {!members.data ? <Skeleton rows={2} /> : (
             <div class="sheet">
               {members.data.members.map((m) => (
                 <article class="entry" key={m.id}>
-                  <div><h3>{m.name || short(m.wallet)} {m.id === me.id && <span class="soft">{t('(you)')}</span>}</h3><p class="note">{waysOf(m)}{m.last_seen_at && `, ${t('last here {when}', { when: relative(m.last_seen_at) })}`}</p><button type="button" class="plain flush" onClick={() => show('people')(makerOf(m))}>{t('Show what they created')}</button></div>
+                  <div>
+                    <h3>{m.name || short(m.wallet)} {m.id === me.id && <span class="soft">{t('(you)')}</span>}</h3>
+                    <p class="note">
+                      {waysOf(m, provider)}
+                      {m.last_seen_at && `, ${t('last here {when}', { when: relative(m.last_seen_at) })}`}
+                    </p>
+                    {m.sso && leftBehind(m.id)}
+                    <button type="button" class="plain flush" onClick={() => show('people')(makerOf(m))}>{t('Show what they created')}</button>
+                  </div>
                   {may && m.id !== me.id
                     ? <select aria-label={t('Role of {name}', { name: m.name || short(m.wallet) })} value={role?.of === m.id ? role.to : m.role} onChange={(e) => setRole({ of: m.id, to: e.currentTarget.value })}>{roles.map((r) => <option key={r} value={r}>{roleName(r)}</option>)}</select>
                     : <p>{roleName(m.role)}</p>}
@@ -120,7 +148,7 @@ export function People({ me }: { me: Me }): JSX.Element {
                     <ConfirmButton class="plain" label={t('Remove')} question={removalQuestion(makerOf(m).name)} yes={t('Remove')}
                       does={() => change('DELETE', `/v1/members/${m.id}`, undefined, makerOf(m))} />
                   )}
-                  {may && m.id !== me.id && <div class="recovery"><Recovery id={m.id} name={m.name} changed={changed} /></div>}
+                  {may && m.id !== me.id && <div class="recovery"><Recovery id={m.id} name={m.name} usesSSO={!!m.sso || !!provider?.required} changed={changed} /></div>}
                   {role?.of === m.id && role.to === 'owner' && m.role !== 'owner' && <Vouching />}
                   {role?.of === m.id && role.to !== m.role && <Confirm question={roleQuestion(makerOf(m).name, role.to)} yes={t('Change role')} close={() => setRole(undefined)} does={() => change('PATCH', `/v1/members/${m.id}`, { role: role.to }, role.to === 'owner' ? undefined : makerOf(m))} />}
                 </article>
@@ -148,7 +176,13 @@ export function People({ me }: { me: Me }): JSX.Element {
   );
 }
 
-function Invite({ invited }: { invited: () => void }): JSX.Element {
+function howToJoin(provider: Provider | undefined): string {
+  if (!provider) return t('They create a passkey, or use their own wallet.');
+  const { name, required } = provider;
+  return required ? t('They use their account at {name}.', { name }) : t('They use their account at {name}, a passkey or a wallet.', { name });
+}
+
+function Invite({ provider, invited }: { provider: Provider | undefined; invited: () => void }): JSX.Element {
   const [name, setName] = useState('');
   const [role, setRole] = useState('editor');
   const [made, setMade] = useState<Invitation>();
@@ -170,7 +204,7 @@ function Invite({ invited }: { invited: () => void }): JSX.Element {
         <div class="notice up1">
           <div>
             <b>{t('Send this link to {name}', { name: made.name })}</b>
-            <p>{t('It works once, and expires {when}. They create a passkey, or use their own wallet.', { when: relative(made.expires_at) })}</p>
+            <p>{t('It works once, and expires {when}.', { when: relative(made.expires_at) })} {howToJoin(provider)}</p>
             <Copy main text={made.url} of={t('Invitation of {name}', { name: made.name })} />
           </div>
         </div>

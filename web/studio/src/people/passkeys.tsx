@@ -8,9 +8,11 @@ import { day, relative } from '../format';
 import { t } from '../lang';
 import { signOut } from '../signin/login';
 import { addPasskey, type Challenge, deviceName, getChallenge, obstacle } from '../signin/passkey';
+import { useProvider } from '../signin/sso';
 import type { Me } from '../types';
 import { ConfirmButton, EmptyState, Failed, Fault, Notice, Skeleton } from '../ui/bits';
 import { useAct, useLoad } from '../use';
+import { LinkAccount } from './linkaccount';
 
 type Passkey = components['schemas']['Passkey'];
 
@@ -29,11 +31,21 @@ export function Passkeys({ me }: { me: Me }): JSX.Element {
   const [offer, setOffer] = useState<Challenge>();
   const [name, setName] = useState(deviceName);
   const act = useAct();
+  const provider = useProvider();
   useEffect(() => void getChallenge().then(setOffer, () => undefined), []); // adding one reports the error
   if (me.kind !== 'member') {
     return (
       <EmptyState sign="no" title={t('The operator has no passkeys')}>
         {t('Invite yourself under “People”, and open the invitation.')}
+      </EmptyState>
+    );
+  }
+  if (me.sso) {
+    return (
+      <EmptyState sign="in" title={t('Your account is linked')}>
+        {t('You sign in with {name}, at least every eight hours, and need no passkey.', {
+          name: provider?.name ?? '…',
+        })}
       </EmptyState>
     );
   }
@@ -58,6 +70,7 @@ export function Passkeys({ me }: { me: Me }): JSX.Element {
           </p>
         </div>
       </div>
+      {provider && <LinkAccount provider={provider} isRecent={isRecent} />}
       {onlyWayIn?.device_bound && (
         <Notice sign="no" title={t('Your only passkey is not backed up')}>
           {t('If you lose this device, you need a recovery link from an owner.')}

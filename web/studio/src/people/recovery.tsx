@@ -1,4 +1,4 @@
-// Gives a member who has lost their passkey a link for a new one.
+// Gives a member who has lost their passkey or their account a link for a new one.
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { components } from '../../../client/package/schema';
@@ -11,7 +11,15 @@ import { useAct } from '../use';
 
 type Link = components['schemas']['RecoveryLink'];
 
-export function Recovery({ id, name, changed }: { id: string; name: string; changed: () => void }): JSX.Element {
+interface Props {
+  id: string;
+  name: string;
+  /** They sign in with single sign-on, or have to. */
+  usesSSO: boolean;
+  changed: () => void;
+}
+
+export function Recovery({ id, name, usesSSO, changed }: Props): JSX.Element {
   const [link, setLink] = useState<Link>();
   const [isAsked, setAsked] = useState(false);
   const act = useAct();
@@ -19,10 +27,12 @@ export function Recovery({ id, name, changed }: { id: string; name: string; chan
     setLink(await call<Link>('POST', `/v1/members/${id}:recover`, {}));
     changed();
   };
-  const question = t(
-    'Has {name} lost their passkey? This removes all their passkeys and signs them out. Whoever opens the link can act as them, so make sure who is asking.',
-    { name },
-  );
+  const effect = usesSSO
+    ? t('Does {name} need to link another account? This ends their present ways of signing in, and signs them out.', {
+        name,
+      })
+    : t('Has {name} lost their passkey? This removes all their passkeys and signs them out.', { name });
+  const question = `${effect} ${t('Whoever opens the link can act as them, so make sure who is asking.')}`;
 
   return (
     <>

@@ -7,6 +7,7 @@ import { t } from '../lang';
 import { same } from '../passes/pass';
 import { byWallet, wallets } from '../signin/login';
 import { byPasskey } from '../signin/passkey';
+import { openProvider, useProvider, useSignInFromTab } from '../signin/sso';
 import { RefreshWho, Who } from '../signin/who';
 import { Fault } from '../ui/bits';
 import { useAct } from '../use';
@@ -25,19 +26,28 @@ export function SignInAgain({ logins, why, confirmed }: Props): JSX.Element {
   const refreshWho = useContext(RefreshWho);
   const [found, setFound] = useState<Wallet[]>([]);
   const act = useAct();
-  const offersPasskey = !logins || logins.passkeys.length > 0;
-  const offersWallet = !logins || logins.hasWallet;
+  const provider = useProvider();
+  const offersSSO = !logins || !!logins.usesSSO;
+  const offersOthers = !logins?.usesSSO && !provider?.required;
+  const offersPasskey = offersOthers && (!logins || logins.passkeys.length > 0);
+  const offersWallet = offersOthers && (!logins || logins.hasWallet);
+
+  const done = (): void => {
+    confirmed();
+    void refreshWho();
+  };
+  useSignInFromTab(done);
 
   useEffect(() => {
     const off = new AbortController();
     if (offersWallet) wallets(setFound, off.signal);
     return () => off.abort();
   }, [offersWallet]);
-  if (!offersPasskey && !offersWallet) return <NotVouched />;
+  if (!offersSSO && !offersPasskey && !offersWallet) return <NotVouched />;
 
   const usualReason = logins
     ? t('This change needs a sign-in from the last 15 minutes.')
-    : t('A login link is not enough for this change. It needs an owner’s passkey or wallet.');
+    : t('A login link is not enough for this change. An owner has to sign in.');
 
   const withPasskey = (): Promise<void> => byPasskey(logins?.passkeys.map((p) => p.credential_id));
   const withWallet = async (wallet: Wallet): Promise<void> => {
@@ -47,9 +57,7 @@ export function SignInAgain({ logins, why, confirmed }: Props): JSX.Element {
     await byWallet(wallet);
   };
   const confirm = async (signIn: () => Promise<void>): Promise<void> => {
-    if (!(await act.run(signIn))) return;
-    confirmed();
-    void refreshWho();
+    if (await act.run(signIn)) done();
   };
 
   return (
@@ -59,14 +67,25 @@ export function SignInAgain({ logins, why, confirmed }: Props): JSX.Element {
         <p>
           {why ?? usualReason} {t('What you have typed stays.')}
         </p>
-        {!offersPasskey && found.length === 0 && <p>{t('Open this page in a browser that has your wallet.')}</p>}
+        {offersWallet && !offersPasskey && found.length === 0 && (
+          <p>{t('Open this page in a browser that has your wallet.')}</p>
+        )}
         <div class="buttons">
+          {offersSSO && provider && (
+            <button
+              type="button"
+              disabled={act.busy}
+              onClick={() => void act.run(() => openProvider({ prompt: true }))}
+            >
+              {t('Confirm with {name}', { name: provider.name })}
+            </button>
+          )}
           {offersPasskey && (
             <button type="button" disabled={act.busy} onClick={() => void confirm(withPasskey)}>
               {t('Confirm with your passkey')}
             </button>
           )}
-          {found.map((w) => (
+          {(offersWallet ? found : []).map((w) => (
             <button type="button" key={w.id} disabled={act.busy} onClick={() => void confirm(() => withWallet(w))}>
               {found.length > 1 ? t('Confirm with {wallet}', { wallet: w.name }) : t('Confirm with your wallet')}
             </button>
@@ -91,20 +110,20 @@ function WithoutPasskey(): JSX.Element {
 }
 
 export function NotVouched(): JSX.Element {
-  const { id } = useContext(Who);
+  const { id, sso } = useContext(Who);
 
   return (
     <div class="notice bad" role="status">
       <div>
-        <b>{t('You need a new passkey for this change')}</b>
+        <b>{sso ? t('You need a recovery link for this change') : t('You need a new passkey for this change')}</b>
         <p>
           {t(
-            'Your passkey or your membership was added by an old session, a login link or an API key, so signing in again does not help.',
+            'Your way of signing in or your membership was added by an old session, a login link or an API key, so signing in again does not help.',
           )}
         </p>
         <p>
           {t(
-            'A recovery link gives you a new passkey. Another owner who has just signed in can create one under “People”, or the operator runs this on the server:',
+            'A recovery link sets up your sign-in again. Another owner who has just signed in can create one under “People”, or the operator runs this on the server:',
           )}
         </p>
         <code>streamgate member recover {id}</code>

@@ -39,6 +39,7 @@ export function useFacts(every: number): LoadedFacts {
   const logins = passkeys.data && {
     passkeys: passkeys.data.passkeys.filter((p) => p.domain === location.hostname),
     hasWallet: !!me.wallet,
+    usesSSO: !!me.sso,
     isRecent: passkeys.data.signed_in_recently,
   };
   last.current = {

@@ -70,7 +70,7 @@ function Checklist(): JSX.Element {
             <CardsStep />
             <MailStep />
             <BackupsStep />
-            {facts.logins && <PasskeyStep logins={facts.logins} />}
+            {facts.logins && !facts.logins.usesSSO && <PasskeyStep logins={facts.logins} />}
           </ol>
         </PageContext.Provider>
       </section>

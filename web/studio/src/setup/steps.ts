@@ -14,6 +14,8 @@ export type StepName = 'chain' | 'paying_account' | 'cards' | 'mail' | 'backups'
 export interface Logins {
   passkeys: Schemas['Passkey'][];
   hasWallet: boolean;
+  /** They have no other way, and need no spare one. */
+  usesSSO?: boolean;
   /** The origin lets only a recent session add a passkey. */
   isRecent: boolean;
 }
@@ -54,7 +56,7 @@ export function stepsOf({ setup, checks, payments, cards, logins }: Facts): Step
     step('mail', setup.mail.source !== 'none'),
     step('backups', checkOf('backups')?.state === 'ok'),
   ];
-  return logins ? [...steps, step('passkey', hasSpare(logins))] : steps;
+  return logins && !logins.usesSSO ? [...steps, step('passkey', hasSpare(logins))] : steps;
 }
 
 /** Whether something that was set up has stopped working. */

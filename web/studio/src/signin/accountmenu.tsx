@@ -4,6 +4,7 @@ import { short } from '../../../player/src/text/short';
 import { t } from '../lang';
 import { to } from '../route';
 import { signOut } from './login';
+import { promptNextTime, useProvider } from './sso';
 import type { Me } from '../types';
 import { Menu } from '../ui/menu';
 import { mayLeave } from '../saving/unsaved';
@@ -11,13 +12,17 @@ import { mayLeave } from '../saving/unsaved';
 async function leave(): Promise<void> {
   if (!(await mayLeave())) return;
   await signOut();
+  promptNextTime();
   location.reload();
 }
 
 export function AccountMenu({ me }: { me: Me }): JSX.Element {
+  const provider = useProvider();
+  const hasPasskeys = me.kind === 'member' && !me.sso;
   return (
     <Menu class="account" label={me.name || (me.wallet ? short(me.wallet) : t('Operator'))}>
-      {me.kind === 'member' && <a href={to('passkeys')}>{t('Your passkeys')}</a>}
+      {hasPasskeys && <a href={to('passkeys')}>{t('Your passkeys')}</a>}
+      {hasPasskeys && provider && <a href={to('passkeys')}>{t('Switch to single sign-on')}</a>}
       <button type="button" onClick={() => void leave()}>
         {t('Sign out')}
       </button>

@@ -10,9 +10,10 @@ import { sentence, words } from '../errors';
 import { t } from '../lang';
 import { byToken, byWallet, forgetInvitation, invitationLink, wallets } from './login';
 import { byPasskey, type Challenge, getChallenge, joinByPasskey, obstacle } from './passkey';
+import { getProvider, goToProvider, openProvider, type Provider, useSignInFromTab } from './sso';
 import { useAct } from '../use';
 
-type Way = 'passkey' | 'wallet' | 'token';
+type Way = 'passkey' | 'wallet' | 'token' | 'sso';
 
 /** Why signing in failed, in words. */
 function why(e: unknown, way: Way): string {
@@ -35,11 +36,13 @@ interface Checked {
   ended: boolean;
   /** Missing if the origin did not answer. Signing in then reports why. */
   offer?: Challenge | undefined;
+  provider?: Provider | undefined;
 }
 
 async function check(invitation?: string): Promise<Checked> {
   try {
-    return { ended: false, offer: await getChallenge(invitation) };
+    const [offer, provider] = await Promise.all([getChallenge(invitation), getProvider().catch(() => undefined)]);
+    return { ended: false, offer, provider };
   } catch (e) {
     return invitation && hasEnded(e) ? { ...(await check()), ended: true } : { ended: false };
   }
@@ -58,16 +61,23 @@ function adviceOf(invited: boolean, passkeys: boolean, hasWallet: boolean): stri
   return '';
 }
 
+function adviceOnSSO({ name, url }: Provider): string {
+  if (url !== location.origin) return t('Signing in with {name} works only at {url}.', { name, url });
+  return t('Use your account at {name}.', { name });
+}
+
 interface Props {
   /** The code of an invitation or of a recovery link. */
   invitation?: string | undefined;
   /** Why a link did not work. */
   problem?: string | undefined;
+  /** The page behind this one has unsaved work, so the tab must stay. */
+  keepsPage?: boolean;
   entered: () => void;
 }
 
 /** Offers the ways to sign in. */
-export function SignInPage({ invitation, problem, entered }: Props): JSX.Element {
+export function SignInPage({ invitation, problem, keepsPage, entered }: Props): JSX.Element {
   const [found, setFound] = useState<Wallet[]>([]);
   const [checked, setChecked] = useState<Checked>();
   const [way, setWay] = useState<Way>('passkey');
@@ -84,17 +94,25 @@ export function SignInPage({ invitation, problem, entered }: Props): JSX.Element
     wallets(setFound, off.signal);
     return () => off.abort();
   }, []);
+  useSignInFromTab(entered);
   if (!checked) return <main id="main" aria-busy="true" />;
   const enter = async (by: Way, how: () => Promise<void>): Promise<void> => {
     setWay(by);
     if (await act.run(how)) entered();
   };
-  const { ended, offer } = checked;
+  const { ended, offer, provider } = checked;
   const code = ended ? undefined : invitation;
-  const all = offer?.recovery ? [] : found;
+  const bySSO = (): void => {
+    setWay('sso');
+    void act.run(() => (keepsPage ? openProvider({}) : goToProvider({ invitation: code })));
+  };
+
+  const all = offer?.recovery || provider?.required ? [] : found;
   const noPasskeys = offer ? obstacle(offer) : '';
-  const elsewhere = offer && !offer.unavailable && offer.url !== location.origin ? offer.url : '';
-  const advice = adviceOf(!!code, !noPasskeys, all.length > 0);
+  const offersPasskeys = !noPasskeys && !provider?.required;
+  const home = provider?.url ?? (offer?.unavailable ? undefined : offer?.url);
+  const elsewhere = home && home !== location.origin ? home : '';
+  const advice = provider ? adviceOnSSO(provider) : adviceOf(!!code, !noPasskeys, all.length > 0);
   return (
     <main class="signin" id="main">
       <p class="brand"><Ring is="" class="mark" />StreamGate</p>
@@ -102,18 +120,23 @@ export function SignInPage({ invitation, problem, entered }: Props): JSX.Element
         <h1>{titleOf(!!code, checked)}</h1>
         {ended && <p class="up1" role="alert">{t('It has expired, or was used or revoked. Ask an owner for a new one. If you are already a member, sign in below.')}</p>}
         {advice && <p class="soft up1">{advice}</p>}
-        {noPasskeys && <p class="soft up1">{noPasskeys} {!advice && !elsewhere && !offer?.recovery && t('You can also open this page in a browser that has your wallet.')}</p>}
+        {noPasskeys && !provider && <p class="soft up1">{noPasskeys} {!advice && !elsewhere && !offer?.recovery && t('You can also open this page in a browser that has your wallet.')}</p>}
         {problem && !act.error && <p class="stop up1" role="alert">{problem}</p>}
         {act.error !== undefined && !hasEnded(act.error) && <p class="stop up1" role="alert">{why(act.error, way)}</p>}
         <div class="enter up2">
-          {!noPasskeys && (
-            <button type="button" class="main" disabled={act.busy} onClick={() => void enter('passkey', () => (code ? joinByPasskey(code) : byPasskey()))}>
+          {provider && !elsewhere && (
+            <button type="button" class="main" disabled={act.busy} onClick={bySSO}>
+              {code ? t('Continue with {name}', { name: provider.name }) : t('Sign in with {name}', { name: provider.name })}
+            </button>
+          )}
+          {offersPasskeys && (
+            <button type="button" class={provider ? '' : 'main'} disabled={act.busy} onClick={() => void enter('passkey', () => (code ? joinByPasskey(code) : byPasskey()))}>
               {code ? t('Create a passkey') : t('Sign in with a passkey')}
             </button>
           )}
           {elsewhere && <a class="button main" href={code ? invitationLink(code, elsewhere) : elsewhere}>{t('Open the studio there')}</a>}
           {all.map((w, i) => (
-            <button type="button" key={w.id} class={i === 0 && noPasskeys && !elsewhere ? 'main' : ''} disabled={act.busy} onClick={() => void enter('wallet', () => byWallet(w, code))}>
+            <button type="button" key={w.id} class={i === 0 && noPasskeys && !elsewhere && !provider ? 'main' : ''} disabled={act.busy} onClick={() => void enter('wallet', () => byWallet(w, code))}>
               {w.icon && <img src={w.icon} alt="" width="24" height="24" />}
               {w.name}{w.account && ` (${short(w.account)})`}
             </button>
@@ -122,11 +145,11 @@ export function SignInPage({ invitation, problem, entered }: Props): JSX.Element
         {act.busy && way === 'wallet' && <p class="up2" role="status"><Ring is="turn" /> {t('Answer the question in your wallet.')}</p>}
         {code && all.length === 0 && (
           <div class="up2">
-            <p class="note lower">{offer?.recovery ? t('To use another device, open this link there.') : t('To use another device or a wallet, open the invitation there.')}</p>
+            <p class="note lower">{offer?.recovery || provider?.required ? t('To use another device, open this link there.') : t('To use another device or a wallet, open the invitation there.')}</p>
             <Copy text={invitationLink(code, elsewhere || undefined)} label={offer?.recovery ? t('Copy the link') : t('Copy the invitation')} of={t('Invitation')} />
           </div>
         )}
-        {!code && !noPasskeys && (
+        {!code && offersPasskeys && (
           <details class="up2">
             <summary>{t('Lost your passkey?')}</summary>
             <p class="note">{t('Ask an owner for a recovery link, which they create under “People”. If you are the only owner, the operator can run:')} <code>streamgate member recover</code></p>

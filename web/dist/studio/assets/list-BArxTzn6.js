@@ -1,0 +1,1 @@
+export{t as PassList}from"./list-DbPUh0-9.js";

@@ -1,0 +1,1 @@
+export{t as SetupPage}from"./page-DTBKgb2u.js";

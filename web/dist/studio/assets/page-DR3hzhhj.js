@@ -1,0 +1,1 @@
+export{t as CustomerPage}from"./page-BjA3-A_b.js";

@@ -1,1 +1,0 @@
-import{_r as e}from"./frame-DjohxHTP.js";var t=t=>/^[a-z]+ /.test(t)?e(t):t;export{t};
