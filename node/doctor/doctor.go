@@ -94,7 +94,7 @@ func Check(ctx context.Context, c conf.Config) []cli.Finding {
 func checkStudioSetup(c conf.Config, unread error) []cli.Finding {
 	const what = "setup from the studio"
 	if unread != nil {
-		return []cli.Finding{bad(what, "the node does not start until it can read this file (docs/setup.md#if-the-file-is-damaged)",
+		return []cli.Finding{bad(what, "the node does not start until it can read this file (docs/runbooks/damaged-files.md#setupjson)",
 			"%s", fault.Detail(unread))}
 	}
 

@@ -132,9 +132,9 @@ func TestSnippetsFitTheGeneratedFiles(t *testing.T) {
 	files, pages := generated(t), manual(t)
 	sponsoring := pages[slices.IndexFunc(pages, func(p page) bool { return p.path == "docs/sponsoring.md" })].snippets()[0].code
 	presumed := map[string]string{ // what a page says that the file has already
-		"docs/mail.md":                       sponsoring,
+		"docs/mail-server.md":                sponsoring,
 		"docs/runbooks/change-paying-key.md": sponsoring,
-		"docs/stablecoins.md":                "chains: [{id: 1, rpc: [https://eth.example]}]\n",
+		"docs/sponsoring.md":                 "chains: [{id: 1, rpc: [https://eth.example]}]\n",
 	}
 
 	found := 0

@@ -172,7 +172,7 @@ func (s *Service) search(ctx context.Context, chain model.ChainID, blocks model.
 	s.cfg.Log.Warn("search for lost collections is incomplete", zap.Uint64("chain", uint64(chain)),
 		zap.Uint64("blocks_searched", head-blocks.Until),
 		zap.String("fix", "If you have restored a backup, and streamgate passes list lacks a collection, "+
-			"run streamgate passes adopt (docs/selling.md#after-a-restore)"))
+			"run streamgate passes adopt (docs/payments.md#adopt-a-lost-collection)"))
 }
 
 // consider adopts the collection of a log if this site has made it. Another site or the command line may use the same

@@ -12,7 +12,7 @@ import { Progress } from './progress';
 import { useCaptionRequest } from './request';
 import { settingsPath, whoHears } from './server';
 
-const manual = 'https://github.com/streamgate/streamgate/blob/main/docs/generated-captions.md#set-up-a-server';
+const manual = 'https://github.com/streamgate/streamgate/blob/main/docs/transcription-server.md';
 
 /** The language that the creator chose last in this tab. */
 let lastChoice = '';
