@@ -11,6 +11,12 @@
 //
 // With a CDN, playlists name the media segments there, and Pull serves them to it without a ticket.
 //
+// # Content steering
+//
+// Browsers get other edges as pathways in the master playlist, because Shaka and video.js do not support pathway clones.
+// Clones use PER-VARIANT-URIS, because HOST cannot contain a port. The watch page does not use steering: it is notified
+// before draining, detects failures sooner, and picks an edge per request.
+//
 // # Players that need another form
 //
 // GStreamer 1.22 (and, judging by the source, later releases) decrypts a separate init segment even though it is not

@@ -3,6 +3,10 @@
 //
 // All of it is for browsing only. Each session that a viewer opens from there gets its own decision.
 //
+// The Directory caches 512 series and 1,024 announcements for a minute, and drops them when the catalog changes, so the
+// origin's work does not grow with viewers. The home page waits up to 2 s for its links if a program asks, and not at all
+// if a browser does.
+//
 // # All gates are checked in one request
 //
 // The edge sends the gates of all listed videos to a watcher in one ManyGatesRequest. The watcher reads all chains in

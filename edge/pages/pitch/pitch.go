@@ -1,5 +1,8 @@
 // Package pitch words a course and its prices for readers that run no script: search engines and link previews. All
 // its texts are plain, and pages escape them.
+//
+// Pages wait up to 2 s for prices if a program asks, and 20 ms if a browser does. An on-chain price is used only if there
+// is no price by card and the edge has already read it.
 package pitch
 
 import (
