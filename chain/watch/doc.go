@@ -30,4 +30,16 @@
 // Bloom filters let the watcher skip eth_getLogs for blocks without events of watched contracts. They are trusted only
 // on Ethereum, OP Mainnet and Base; Polygon's, for example, omit state syncs. On Linea, eth_call does not accept the
 // tag finalized, so the watcher passes block hashes.
+//
+// # Calls per block
+//
+// While no token moves, and for up to 900 contracts, a block costs one call for its logs, one for the block by hash,
+// and:
+//
+//   - with 12 s blocks, 3 for the head and up to 1.8 for rereading: 6.8 in all;
+//   - with 2 s blocks, 1 for the head and up to 0.6 for rereading: 3.6 in all;
+//   - with 0.25 s blocks, 1 for the head and up to 0.2 for rereading: 3.2 in all.
+//
+// A block that a trusted bloom filter rules out costs only the head, once or every 4 s: 1 to 3 calls. For a new
+// contract, the watcher reads the window's logs in two calls, or more if the provider limits the block range.
 package watch

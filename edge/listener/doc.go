@@ -55,4 +55,9 @@
 // These alternatives were rejected. A deadline alone: clients reopen the streams. Few streams for everybody: browser
 // tabs share a connection, and RFC 9114 recommends at least 100. Closing connections with many incomplete streams:
 // their number can only be estimated.
+//
+// # The effect of priorities
+//
+// With 200 segments in transit on its connection, a key waits 0.1 s instead of 0.5 s over HTTP/3 (20 Mbit/s), and 0.4 s
+// instead of 5 s over HTTP/2 (32 Mbit/s).
 package listener

@@ -9,4 +9,9 @@
 //
 // A connection uses one provider, or the two of a quorum, and no more: the others do not learn
 // which wallets we look up. chain/watch interprets the blocks.
+//
+// # The sender's rate without a budget
+//
+// After a provider refuses a call for its rate, the sender makes 10 calls a second. Each further refusal halves that,
+// down to 2. The rate doubles after each minute without a refusal, and is back to normal after five.
 package provider

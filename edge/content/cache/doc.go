@@ -34,4 +34,9 @@
 // the fetch open: only 256 can run at once.
 //
 // The cost: a rejected segment with a single viewer is fetched again.
+//
+// # When a fill ends
+//
+// A fill fails when a viewer has waited 30 s for a byte, or after 3 minutes. It is cancelled when no viewer or prefetch
+// needs it, unless half of the segment has arrived and the edge has room for more prefetches.
 package cache

@@ -51,4 +51,16 @@
 // If the second node answers first, the slow one is asked last for the next 2 s; for a peer, that takes two such losses
 // in a row. A node that sent corrupt data is asked last for a minute. If the faster response breaks off, the edge falls
 // back to the slower node.
+//
+// # Timeouts
+//
+// A node does not count as silent while it sends data for any request. An edge abandons a request after:
+//
+//   - 2 s of silence before the response begins, or 3 s during the response;
+//   - 250 ms if a show's relay sends nothing and answers no ping while a part is awaited, or 3 s if it answers pings
+//     but sends nothing of the part;
+//   - 4 s if video arrives, but not a lease, key or login;
+//   - 10 s if other responses arrive, but nothing of a show, a manifest, or a segment that a viewer needs from another
+//     edge;
+//   - 30 s if a manifest arrives, but is not complete.
 package upstream
