@@ -33,7 +33,7 @@ func memberCmd(d Deps, api *kit.API) *cobra.Command {
 	parent.PersistentFlags().BoolVar(&api.JSON, "json", false, "print JSON")
 	parent.AddCommand(memberInviteCmd(d, api), memberSetCmd(d, api), memberRecoverCmd(d, api),
 		kit.ListCmd(api, &cobra.Command{Use: "list", Short: "List the members", Args: cobra.NoArgs, Example: "  streamgate member list"},
-			"/v1/members", "members", "id", "name", "role", "wallet", "last_seen_at", "passkeys", "sso"),
+			"/v1/members", "members", "id", "name", "role", "wallet", "last_seen_at", "passkeys", "sso", "sso_account"),
 		kit.ListCmd(api, &cobra.Command{Use: "invitations", Short: "List the invitations that nobody has used yet", Args: cobra.NoArgs, Example: "  streamgate member invitations"},
 			"/v1/invitations", "invitations", "id", "name", "role", "expires_at", "created_by"),
 		removeMakerCmd(d, api, &cobra.Command{Use: "remove MEMBER", Short: "Remove a member, who is signed out everywhere",

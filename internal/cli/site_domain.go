@@ -81,7 +81,7 @@ func (p StrandedPasskeys) String() string {
 	if p.Customers > 0 {
 		reach = fmt.Sprintf(" (%d without an email address)", p.WithoutEmail)
 		if !p.SendsMail {
-			reach = " (the site cannot email them: see docs/mail.md)"
+			reach = " (the site cannot email them: see docs/mail-server.md)"
 		}
 	}
 	return fmt.Sprintf("Passkeys that the change strands:\n  customers     %d%s\n  team members  %d", p.Customers, reach, p.Members)

@@ -18,7 +18,7 @@ func (f facts) checkMail() alert.Finding {
 	h := f.mail
 	if h == nil {
 		return finding(name, check.Off, "the site sends no email",
-			problem{"no mail server is configured", f.inStudio("enters one", "set origin.mail (docs/mail.md)")})
+			problem{"no mail server is configured", f.inStudio("enters one", "set origin.mail (docs/mail-server.md)")})
 	}
 
 	remedy, raiseLimit := h.Remedy, "raise origin.mail.daily_limit"

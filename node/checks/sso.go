@@ -26,7 +26,7 @@ func (s *Site) signOn() (out signOn) {
 
 	settings := s.Settings().Origin.SSO
 	for _, member := range s.Accounts.List(account.Member) {
-		issuer := s.Accounts.IssuerOf(member.ID)
+		issuer, _ := s.Accounts.LinkedAccount(member.ID)
 		needsAccount := issuer != "" || settings.Required
 		if needsAccount && issuer != settings.Issuer {
 			out.lockedOut++
@@ -46,8 +46,8 @@ func (f facts) checkSSO() []alert.Finding {
 		out = finding(name, check.Failing, "the team cannot use single sign-on; viewers are not affected", problem{provider.Problem,
 			"check the provider and origin.sso (docs/sso.md). Meanwhile, 'streamgate studio' on the server signs the operator in"})
 	case f.signOn.lockedOut > 0:
-		out = finding(name, check.Warning, "some members cannot sign in", problem{
-			fmt.Sprintf("members who need an account at the provider in origin.sso, and have linked none: %d", f.signOn.lockedOut),
+		out = finding(name, check.Warning, "some team members cannot sign in", problem{
+			fmt.Sprintf("team members who depend on single sign-on, but have linked no account at a provider that this origin uses: %d", f.signOn.lockedOut),
 			"give each a recovery link under People in the studio, or with 'streamgate member recover'"})
 	case provider == nil:
 		return nil

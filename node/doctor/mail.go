@@ -28,7 +28,7 @@ func checkMail(ctx context.Context, o conf.Origin) []cli.Finding {
 		if ctx.Err() != nil {
 			reason = "it does not answer; many hosts block outgoing SMTP"
 		}
-		return []cli.Finding{warn(check, "check origin.mail.server and the password (docs/mail.md)", "emails wait, because the server cannot be used: %s", reason)}
+		return []cli.Finding{warn(check, "check origin.mail.server and the password (docs/mail-server.md)", "emails wait, because the server cannot be used: %s", reason)}
 	}
 	conn.Close()
 	return []cli.Finding{good(check, "the server accepts the connection, and was given no email; up to %d emails a day from %s", o.Mail.Limit(), o.Mail.From)}

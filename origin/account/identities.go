@@ -8,14 +8,15 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/account/oidc"
 )
 
 // Identity is the kind of an entry that links a member to an account at the single sign-on provider. Its Name is the
 // issuer. Origins of release 0.5 ignore the kind.
 //
-// A member who has one signs in no other way, even at an origin without a provider. Otherwise a wallet or a passkey
-// would outlast the account.
+// Linking ends the member's passkeys and forgets their wallet, so that neither outlasts the account, at any release.
+// While the identity lasts, the member can get no other way in, even at an origin without a provider.
 const Identity Kind = "identity"
 
 // SSOSessionLife is how long the provider's word counts. Nothing but a new sign-in there extends it.
@@ -50,14 +51,14 @@ func (a *Accounts) identitiesOf(member string) (all []Entry) {
 	return all
 }
 
-// IssuerOf returns the provider of a member's linked account, empty if they have none.
-func (a *Accounts) IssuerOf(member string) string {
+// LinkedAccount returns the provider of a member's linked account and its Label, both empty if they have none.
+func (a *Accounts) LinkedAccount(member string) (issuer, label string) {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
 	if all := a.identitiesOf(member); len(all) > 0 {
-		return all[0].Name
+		return all[0].Name, all[0].Label
 	}
-	return ""
+	return "", ""
 }
 
 // allowsOtherLogins fails if a member, who may be new, must use single sign-on. It needs mu.
@@ -65,8 +66,8 @@ func (a *Accounts) allowsOtherLogins(member string) error {
 	const op = "origin/account.allowsOtherLogins"
 	switch {
 	case len(a.identitiesOf(member)) > 0:
-		return fault.New(op, fault.Forbidden, "you have linked an account for single sign-on, so wallets and passkeys do not work for you: "+
-			"use that account, or ask an owner for a recovery link")
+		return fault.New(op, fault.Forbidden, "you have switched to single sign-on, so wallets and passkeys do not work for you: "+
+			"if you cannot use it, ask an owner for a recovery link")
 	case a.cfg.RequiresSSO:
 		return fault.New(op, fault.Forbidden, "this studio requires single sign-on: "+
 			"if you have not linked your account, ask an owner for a recovery link")
@@ -102,12 +103,16 @@ func (a *Accounts) checkIdentity(member string, account oidc.Account) error {
 	return a.makeRoom()
 }
 
-// setIdentity links an account, and ends the member's earlier identities and recovery links. It returns the entries
-// that it has written, the identity last. It needs mu.
+// setIdentity links an account, and ends all other ways in. It returns the entries that it has written, the identity
+// last. It needs mu.
 func (a *Accounts) setIdentity(o Ownership, account oidc.Account) (changed []Entry, err error) {
+	if changed, err = a.forgetWallet(a.entries[o.Member].OwnWallet()); err != nil {
+		return changed, err
+	}
+
 	actor := Caller{Kind: Member, ID: o.Member}.Actor()
 	links := slices.DeleteFunc(a.listLocked(Recovery), func(link Entry) bool { return link.Member != o.Member })
-	for _, e := range slices.Concat(a.identitiesOf(o.Member), links) {
+	for _, e := range slices.Concat(a.identitiesOf(o.Member), a.passkeysOf(o.Member), links) {
 		if e, err = a.end(e, actor); err != nil {
 			return changed, err
 		}
@@ -115,11 +120,44 @@ func (a *Accounts) setIdentity(o Ownership, account oidc.Account) (changed []Ent
 	}
 
 	o.Subject = subjectOf(account)
+	o.Label = account.Label
 	identity, err := a.add(Entry{Kind: Identity, Name: account.Issuer, By: actor, Ownership: o})
 	if err != nil {
 		return changed, err
 	}
 	return append(changed, identity), nil
+}
+
+// forgetWallet takes a wallet from its member, who has two entries if two origins admitted it at once. It needs mu.
+func (a *Accounts) forgetWallet(wallet model.Wallet) (changed []Entry, err error) {
+	for _, member := range a.listLocked(Member) {
+		if wallet.IsZero() || member.Wallet != wallet {
+			continue
+		}
+
+		member.Wallet = placeholder(member.ID)
+		if member, err = a.write(member); err != nil {
+			return changed, err
+		}
+		changed = append(changed, member)
+	}
+	return changed, nil
+}
+
+// endOtherLogins deletes the sessions and login links that RequiresSSO refuses, so that turning it off revives none.
+func (a *Accounts) endOtherLogins() error {
+	const refused = "refused"
+	judge := func(_ []byte, s session) string {
+		if s.Member != "" || s.Passkey != "" {
+			return refused
+		}
+		return ""
+	}
+
+	if err := deleteRows(a, a.codes, []string{refused}, judge); err != nil {
+		return err
+	}
+	return deleteRows(a, a.sessions, []string{refused}, judge)
 }
 
 // JoinWithSSO uses up the code of an invitation or of a recovery link. It returns the identity, whose member is new if

@@ -1,6 +1,7 @@
 package account
 
 import (
+	"context"
 	"testing"
 	"time"
 
@@ -111,6 +112,50 @@ func TestLinkingEndsEveryOtherWayInAtAllOrigins(t *testing.T) {
 	wantKind(t, err, fault.Forbidden)
 	_, err = first.JoinWithSSO(t.Context(), recovery, vouched(first, "private"))
 	wantKind(t, err, fault.Forbidden)
+}
+
+func TestWalletAndPasskeyStayOffWhenTheLinkEnds(t *testing.T) {
+	a := opened(t, "o1", &clock{start})
+	member := join(t, a, "Wal", Editor, 1)
+	cookie, err := a.SignIn(member)
+	must(t, err)
+	passkey, err := a.AddPasskey(t.Context(), signedInByWallet(t, a, member), credential(1))
+	must(t, err)
+
+	_, code, err := a.Recover(t.Context(), AdminCaller(), member.ID, true)
+	must(t, err)
+	identity, err := a.JoinWithSSO(t.Context(), code, vouched(a, "wal"))
+	must(t, err)
+	must(t, a.EndRecovered(t.Context(), AdminCaller(), identity.ID)) // as when the link's maker leaves
+
+	_, err = a.MemberWith(member.Wallet)
+	wantKind(t, err, fault.NotFound)
+	_, _, err = a.BySession(cookie, nil)
+	wantKind(t, err, fault.Unauthorized)
+	_, _, err = a.SignInWith(passkey)
+	wantKind(t, err, fault.Forbidden)
+}
+
+func TestTurningRequiredOffRevivesNoSession(t *testing.T) {
+	a := opened(t, "o1", &clock{start})
+	byWallet, err := a.SignIn(join(t, a, "Ada", Owner, 1))
+	must(t, err)
+	_, byPasskey, err := a.SignInWith(joinByPasskey(t, a, Editor, 1))
+	must(t, err)
+	joinBySSO(t, a, Editor, "uma")
+	_, bySSO := signInBySSO(t, a, vouched(a, "uma"))
+
+	a.cfg.RequiresSSO = true
+	stopped, stop := context.WithCancel(t.Context())
+	stop()
+	must(t, a.Run(stopped))
+	a.cfg.RequiresSSO = false
+
+	for cookie, works := range map[string]bool{byWallet: false, byPasskey: false, bySSO: true} {
+		if who, _, err := a.BySession(cookie, nil); (err == nil) != works {
+			t.Errorf("%+v, %v", who, err)
+		}
+	}
 }
 
 func TestOnlyARecentUnlinkedMemberCanLinkAFreeAccount(t *testing.T) {

@@ -149,6 +149,7 @@ func (a *Accounts) settle() (changed []Entry, err error) {
 		case a.backing(e) == lapsed:
 			e.Ended = true
 			e.Credential = nil
+			e.Label = ""
 			e, err = a.write(e)
 		default:
 			continue

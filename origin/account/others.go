@@ -89,6 +89,12 @@ func (a *Accounts) Connect(p exchange.Peers) {
 
 // Run keeps the entries of all origins the same until ctx ends.
 func (a *Accounts) Run(ctx context.Context) error {
+	if a.cfg.RequiresSSO {
+		if err := a.endOtherLogins(); err != nil {
+			a.cfg.Log.Warn("sessions without single sign-on not deleted", zap.Error(err))
+		}
+	}
+
 	return a.replicator.Run(ctx, func() {
 		if err := a.prune(); err != nil {
 			a.cfg.Log.Warn("old accounts not deleted", zap.Error(err))

@@ -41,6 +41,8 @@ type Ownership struct {
 	Credential *webauthn.Credential `json:"credential,omitempty"`
 	// Subject identifies the account of an identity.
 	Subject string `json:"subject_sha256,omitempty"`
+	// Label lets people recognize that account, and is empty once the identity has ended. It identifies nobody.
+	Label string `json:"label,omitempty"`
 }
 
 func (o Ownership) merge(other Ownership, ended bool) Ownership {
@@ -48,6 +50,7 @@ func (o Ownership) merge(other Ownership, ended bool) Ownership {
 		Unvouched: o.Unvouched || other.Unvouched, Subject: cmp.Or(o.Subject, other.Subject)}
 	if !ended {
 		merged.Credential = cmp.Or(o.Credential, other.Credential)
+		merged.Label = cmp.Or(o.Label, other.Label)
 	}
 	return merged
 }
@@ -234,6 +237,7 @@ func (a *Accounts) end(e Entry, by string) (Entry, error) {
 	e.Ended = true
 	e.EndedBy = by
 	e.Credential = nil
+	e.Label = ""
 	return a.write(e)
 }
 

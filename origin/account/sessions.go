@@ -119,8 +119,9 @@ func (a *Accounts) BySession(cookie string, token []byte) (who Caller, renewed b
 	return who, true, fault.Wrap(op, a.renew(cookie, now))
 }
 
-// memberOf returns the id of a session's member, empty for the operator. It fails with NotFound if the passkey or the
-// identity that began the session has ended, and with Forbidden if the member must use single sign-on instead.
+// memberOf returns the id of a session's member, empty for the operator. It fails with NotFound if the wallet, the
+// passkey or the identity that began the session has ended,
+// and with Forbidden if the member must use single sign-on instead.
 func (a *Accounts) memberOf(s session) (string, error) {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
@@ -139,7 +140,13 @@ func (a *Accounts) memberOf(s session) (string, error) {
 	if s.Member == "" {
 		return "", nil
 	}
-	return s.Member, a.allowsOtherLogins(s.Member)
+	if err := a.allowsOtherLogins(s.Member); err != nil {
+		return "", err
+	}
+	if s.Passkey == "" && a.entries[s.Member].Wallet == placeholder(s.Member) {
+		return "", fault.New("origin/account.memberOf", fault.NotFound, "the member's wallet was removed")
+	}
+	return s.Member, nil
 }
 
 func (a *Accounts) callerOf(s session, token []byte) (Caller, error) {

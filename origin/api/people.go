@@ -21,21 +21,23 @@ type member struct {
 	CreatedBy  string       `json:"created_by"` // who invited them
 	LastSeenAt *time.Time   `json:"last_seen_at"`
 	Passkeys   int          `json:"passkeys"`
-	// SSO is missing unless they have linked an account.
-	SSO string `json:"sso,omitempty"`
+	// SSO and SSOAccount are missing unless they have linked an account.
+	SSO        string `json:"sso,omitempty"`
+	SSOAccount string `json:"sso_account,omitempty"`
 }
 
 // memberPresenter returns a function that describes members.
 func (s *Server) memberPresenter() func(account.Entry) member {
 	passkeys := s.Accounts.Passkeys()
 	return func(e account.Entry) member {
-		return member{e.ID, e.Name, evm.Checksum(e.OwnWallet()), e.Role, e.CreatedAt, e.By, orNull(e.LastUsed()), len(passkeys[e.ID]), s.linkState(e)}
+		issuer, label := s.Accounts.LinkedAccount(e.ID)
+		return member{ID: e.ID, Name: e.Name, Wallet: evm.Checksum(e.OwnWallet()), Role: e.Role, CreatedAt: e.CreatedAt, CreatedBy: e.By,
+			LastSeenAt: orNull(e.LastUsed()), Passkeys: len(passkeys[e.ID]), SSO: s.linkState(issuer), SSOAccount: label}
 	}
 }
 
 // linkState says whether a member's linked account is at this origin's provider.
-func (s *Server) linkState(e account.Entry) string {
-	issuer := s.Accounts.IssuerOf(e.ID)
+func (s *Server) linkState(issuer string) string {
 	switch {
 	case issuer == "":
 		return ""

@@ -83,7 +83,7 @@ func TestMemberIsKnownBySubjectAndKeepsOurRole(t *testing.T) {
 	w.by(renamed, 201, "POST", "/v1/videos", `{"title":"A film"}`)
 	w.by(renamed, 403, "GET", "/v1/members", "")
 
-	if list := w.want(200, nil, "GET", "/v1/members", "").Bytes; !bytes.Contains(list, []byte(`"sso":"linked"`)) {
+	if list := w.want(200, nil, "GET", "/v1/members", "").Bytes; !bytes.Contains(list, []byte(`"sso":"linked","sso_account":"ada@example.org"`)) {
 		t.Errorf("members: %s", list)
 	}
 	if audit := w.want(200, nil, "GET", "/v1/audit?action=member.join", "").Bytes; !bytes.Contains(audit, []byte("member:"+id)) {

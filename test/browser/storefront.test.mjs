@@ -154,7 +154,7 @@ step('a course gets a trailer, a shop and a sale', async () => {
   await Promise.all([stored(), page.getByText('Show on the home page').click()]);
   await page.goto(seriesPage);
   await enter('Link to your shop', 'shop.example/skiff');
-  await enter('Words on the button', 'Pay by card');
+  await enter('Button label', 'Pay by card');
   await studio.review('series-shop');
   await guide.press(page, 'Edit details, order and prices');
   await guide.press(page, 'How viewers find it');

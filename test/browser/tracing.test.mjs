@@ -40,7 +40,7 @@ async function handIn(file) {
 test('a creator uploads with tracing, reads who has leaked it, and takes the pass back', { timeout: 600_000 }, async () => {
   await studio.signIn();
   await page.getByText('Upload options').click();
-  await page.getByLabel('Mark each viewer’s copy').check();
+  await page.getByLabel('Watermark each viewer’s copy').check();
   await studio.review('tracing-upload');
   await studio.upload(film);
   await page.getByText('Holders of a new pass').click();
@@ -85,10 +85,10 @@ test('a creator uploads with tracing, reads who has leaked it, and takes the pas
   await see('The copy names nobody');
   await studio.review('tracing-nobody');
   await handIn(leak);
-  await see('Reading the mark');
+  await see('Reading the watermark');
   await studio.press('Cancel');
   await handIn(leak);
-  await see('Reading the mark');
+  await see('Reading the watermark');
   await page.reload();
   await see('The copy came from Mallory <b>');
   await see('Order 1042');

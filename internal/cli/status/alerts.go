@@ -111,7 +111,7 @@ func printRecipients(api *kit.API, all check.Recipients) error {
 	case len(all.Addresses) == 0:
 		fmt.Fprintln(api.Out, "Nobody gets alerts. Run 'streamgate alerts set ADDRESS'.")
 	case !all.SendsMail:
-		fmt.Fprintln(api.Out, "This origin sends no email until origin.mail is set (docs/mail.md).")
+		fmt.Fprintln(api.Out, "This origin sends no email until origin.mail is set (docs/mail-server.md).")
 	}
 	return nil
 }

@@ -22,6 +22,8 @@ const (
 	maxRedirects   = 3
 	// maxQuoted limits the provider's own words in a message, in characters.
 	maxQuoted = 300
+	// maxLabel is as long as a member's name may be.
+	maxLabel = 80
 )
 
 func newClient(cfg Config) (*http.Client, error) {
@@ -79,11 +81,13 @@ func (b bounded) RoundTrip(r *http.Request) (*http.Response, error) {
 }
 
 // brief makes one short line of a provider's text, which may be a whole HTML page.
-func brief(text string) string {
+func brief(text string) string { return oneLine(text, maxQuoted) }
+
+func oneLine(text string, most int) string {
 	isGap := func(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) }
 	line := []rune(strings.Join(strings.FieldsFunc(text, isGap), " "))
-	if len(line) > maxQuoted {
-		return string(line[:maxQuoted]) + "…"
+	if len(line) > most {
+		return string(line[:most-1]) + "…"
 	}
 	return string(line)
 }

@@ -26,6 +26,8 @@ const freshWithin = 5 * time.Minute
 // Account is somebody for whom the provider has vouched.
 type Account struct {
 	Issuer, Subject string
+	// Label is for people to read: the email address or user name if the token has one, or else the subject.
+	Label string
 	// AskedAt is when the attempt began. The account was enabled at some time after it.
 	AskedAt time.Time
 	// IsPresent is true if the person has just authenticated, and false if the provider relied on its own session.
@@ -178,13 +180,20 @@ func (p *Provider) accountOf(token *openid.IDToken, a attempt) (Account, error) 
 	case token.Subject == "":
 		return Account{}, refused("the provider's ID token names no subject")
 	case name != "" && !includes(claims[name], value):
-		return Account{}, refused("this account cannot open the studio, because it lacks %s: choose another", p.cfg.RequiredClaim)
+		return Account{}, refused("this account cannot open the studio, because it lacks %s: choose another, or tell the operator", p.cfg.RequiredClaim)
 	}
 
 	authTime, _ := claims["auth_time"].(float64) // 1970 if it is missing
 	isFresh := p.cfg.Now().Sub(time.Unix(int64(authTime), 0)) < freshWithin
 	isPresent := isFresh || (p.isGoogle() && a.Prompted)
-	return Account{Issuer: p.cfg.Issuer, Subject: token.Subject, AskedAt: a.BeganAt, IsPresent: isPresent}, nil
+	return Account{Issuer: p.cfg.Issuer, Subject: token.Subject, Label: labelOf(token.Subject, claims), AskedAt: a.BeganAt,
+		IsPresent: isPresent}, nil
+}
+
+func labelOf(subject string, claims map[string]any) string {
+	email, _ := claims["email"].(string)
+	user, _ := claims["preferred_username"].(string)
+	return oneLine(cmp.Or(email, user, subject), maxLabel)
 }
 
 // includes reports whether a claim is a value, or a list that has it.

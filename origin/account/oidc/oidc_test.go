@@ -99,7 +99,7 @@ func TestAccountNeedsNoEmailAndComesWithItsPurpose(t *testing.T) {
 
 	u, err := url.Parse(address)
 	must(t, err)
-	if q := u.Query(); q.Get("redirect_uri") != "https://studio.example/sso" || q.Get("scope") != "openid" || q.Has("prompt") {
+	if q := u.Query(); q.Get("redirect_uri") != "https://studio.example/sso" || q.Get("scope") != "openid email" || q.Has("prompt") {
 		t.Errorf("the request is %s", address)
 	}
 	raw, _ := base64.RawURLEncoding.DecodeString(sealed)
@@ -110,7 +110,7 @@ func TestAccountNeedsNoEmailAndComesWithItsPurpose(t *testing.T) {
 	w.wait(9 * time.Minute)
 	account, got, err := w.Finish(t.Context(), sealed, w.idp.Authorize(address, claims{"sub": "ada", "email_verified": false}))
 	must(t, err)
-	if account.Issuer != w.idp.URL || account.Subject != "ada" || !account.AskedAt.Equal(began) || got != purpose {
+	if account.Issuer != w.idp.URL || account.Subject != "ada" || account.Label != "ada" || !account.AskedAt.Equal(began) || got != purpose {
 		t.Errorf("got %+v for %+v", account, got)
 	}
 }

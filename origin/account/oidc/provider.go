@@ -1,5 +1,5 @@
 // Package oidc asks an OpenID Connect provider who is signing in to the studio. It uses the authorization code flow
-// with PKCE, and stores nothing but used attempts. It keeps no token, and reads no name or email address.
+// with PKCE, and stores nothing but used attempts. It keeps no token.
 //
 // The provider is contacted only when it is needed, so one that is down stops nothing else. origin/account decides
 // whether an Account belongs to a member (docs/decisions/0123-single-sign-on.md).
@@ -170,10 +170,8 @@ func (p *Provider) application(ctx context.Context) (*oauth2.Config, *openid.Pro
 		return nil, nil, err
 	}
 
-	scopes := []string{openid.ScopeOpenID}
-	if p.isGoogle() || p.cfg.RequiredClaim != "" {
-		scopes = append(scopes, "email") // Google demands a second scope, and sends hd only with this one
-	}
+	// The address is only for Account.Label, but Google also sends hd only with this scope.
+	scopes := []string{openid.ScopeOpenID, "email"}
 	app := &oauth2.Config{ClientID: p.cfg.ClientID, ClientSecret: secret, Endpoint: d.endpoint, RedirectURL: p.RedirectURI(), Scopes: scopes}
 	return app, d.provider, nil
 }

@@ -165,7 +165,7 @@ func (m *Monitor) mail(key string, l letter, to []string) error {
 }
 
 const (
-	setUpMail    = "set up email in the studio, or set origin.mail (docs/mail.md)"
+	setUpMail    = "set up email in the studio, or set origin.mail (docs/mail-server.md)"
 	enterAddress = "enter one under Status in the studio, or run 'streamgate alerts set ADDRESS'"
 )
 

@@ -168,6 +168,7 @@ test('she is invited, joins, signs in, is disabled, and is locked out', async (t
 
   await joinAs(browser, 'Head', 'owner');
   await browser.goto(`${demo.origin}/#/people`);
+  await browser.find('article', 'Single sign-on as tess');
   await browser.find('article', '1 key or grant of theirs keeps working');
   const hers = `article:has(select[aria-label="Role of Tess"])`;
   await browser.click(`${hers} button`, 'Show what they created');
@@ -194,7 +195,9 @@ test('typed text outlasts the end of a session, and a confirmation', async (t) =
   await browser.find('[role="alert"]', 'your unsaved changes will still be there');
   await inNewTab(browser, 'Sign in with Example School');
   await isInside(browser, 'Ravi');
-  await eventually('the save', async () => (await browser.run(api, 'GET', '/v1/site')).name?.endsWith('Lectures for all'));
+  await eventually('the save', async () =>
+    (await browser.run(api, 'GET', '/v1/site')).name?.endsWith('Lectures for all'),
+  );
   await eventually('the tab to close', async () => (await browser.read('window/handles')).length === 1);
 
   // That sign-in was silent, so it does not confirm him.
@@ -233,7 +236,7 @@ test('a member links her account, and origin.sso.required refuses those who have
   await browser.find('main', 'Your account is linked');
   await chooseInMenu(browser, 'Sign out');
   await browser.click('button', 'Sign in with a passkey');
-  await browser.find('[role="alert"]', 'passkeys do not work for you');
+  await browser.find('[role="alert"]', 'If you have switched to Example School, use that');
   await unplug();
 
   await withPasskey('Late');

@@ -116,7 +116,7 @@ step('three marked lessons, a free one and two prices reach the home page', asyn
   await tess.field('Course title').fill(course);
   await tess.field('Description').fill('From the first line on the floor to the morning you launch it.');
   await tess.press('Upload options');
-  await guide.field(page, 'Mark each viewer’s copy').check();
+  await guide.field(page, 'Watermark each viewer’s copy').check();
   await studio.upload(files, says('Choose files'));
   await page.getByRole('listitem').filter({ hasText: free }).getByText(says('Free'), { exact: true }).click();
   await tess.price('One payment').fill('90');

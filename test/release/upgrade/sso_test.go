@@ -21,6 +21,12 @@ func cookieNamed(t *testing.T, h http.Header, name string) [2]string {
 	return [2]string{}
 }
 
+// codeIn returns the code of an invitation, a recovery link or a login link.
+func codeIn(url string) string {
+	_, code, _ := strings.Cut(url, "=")
+	return code
+}
+
 // bySSO signs a subject in, and returns the session's cookie.
 func (m *team) bySSO(t *testing.T, idp *oidctest.Provider, subject, invitation string) [2]string {
 	t.Helper()
@@ -61,12 +67,24 @@ func TestOlderOriginGrantsNothingToSingleSignOn(t *testing.T) {
 	join := func(subject, role string) [2]string {
 		var invited struct{ URL string }
 		call(http.MethodPost, "/v1/invitations", map[string]string{"name": subject, "role": role}, &invited)
-		_, code, _ := strings.Cut(invited.URL, "#invitation=")
-		return m.bySSO(t, idp, subject, code)
+		return m.bySSO(t, idp, subject, codeIn(invited.URL))
 	}
 
 	upgrade()
 	owner, demoted, removed := join("owner", "owner"), join("demoted", "editor"), join("removed", "editor")
+
+	// A member with a wallet switches, through a recovery link.
+	wallet := newWallet(t, "linked")
+	var invited, recovery struct{ URL string }
+	call(http.MethodPost, "/v1/invitations", map[string]string{"name": "linked", "role": "editor"}, &invited)
+	session, err := m.signIn(t, wallet, codeIn(invited.URL))
+	if err != nil {
+		t.Fatal(err)
+	}
+	linked, _ := whoIs([2]string{"Cookie", session})
+	call(http.MethodPost, "/v1/members/"+linked.ID+":recover", struct{}{}, &recovery)
+	m.bySSO(t, idp, "linked", codeIn(recovery.URL))
+
 	toDemote, _ := whoIs(demoted)
 	toRemove, _ := whoIs(removed)
 	var link struct{ URL string }
@@ -80,7 +98,10 @@ func TestOlderOriginGrantsNothingToSingleSignOn(t *testing.T) {
 	if _, status := whoIs(owner); status != http.StatusUnauthorized {
 		t.Errorf("a session at the older origin: %d", status)
 	}
-	_, code, _ := strings.Cut(link.URL, "#login=")
+	if _, err := m.signIn(t, wallet, ""); err == nil || !strings.Contains(err.Error(), "403") {
+		t.Errorf("a linked member's wallet at the older origin: %v", err)
+	}
+	code := codeIn(link.URL)
 	if _, err := m.post(t, "/v1/login/link", map[string]string{"code": code}, new(any)); err == nil || !strings.Contains(err.Error(), "403") {
 		t.Errorf("a login link at the older origin: %v", err)
 	}
@@ -89,7 +110,7 @@ func TestOlderOriginGrantsNothingToSingleSignOn(t *testing.T) {
 	for _, path := range []string{"/v1/members", "/v1/keys", "/v1/invitations"} {
 		call(http.MethodGet, path, nil, &listed)
 	}
-	if len(listed.Members) != 3 || len(listed.Keys)+len(listed.Invitations) > 0 {
+	if len(listed.Members) != 4 || len(listed.Keys)+len(listed.Invitations) > 0 {
 		t.Errorf("the older origin lists %+v", listed)
 	}
 	call(http.MethodPatch, "/v1/members/"+toDemote.ID, map[string]string{"role": "analyst"}, nil)

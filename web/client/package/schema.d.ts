@@ -7162,6 +7162,8 @@ export interface components {
              * @enum {string}
              */
             sso?: "linked" | "other_provider";
+            /** @description That account's email address or user name when it was linked, or else its subject. It identifies nobody. */
+            sso_account?: string;
         };
         /** @description An invitation to become a member. */
         Invitation: {

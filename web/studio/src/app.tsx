@@ -66,7 +66,13 @@ export function App(): JSX.Element {
     })();
   }, [ask]);
   if (error) return <main id="main"><Failed error={error} again={() => void ask()} /></main>;
-  if (!me) return <main id="main" aria-busy="true" />;
+  if (!me) {
+    return (
+      <main class="signin" id="main" aria-busy="true">
+        {finishSSO && <p role="status"><Ring is="turn" /> {t('Signing you in…')}</p>}
+      </main>
+    );
+  }
   if (me === 'nobody' || code.invitation) {
     const entered = (): void => {
       forgetCode();

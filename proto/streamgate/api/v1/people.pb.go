@@ -157,7 +157,9 @@ type Member struct {
 	Passkeys *int32 `protobuf:"varint,8,opt,name=passkeys,proto3,oneof" json:"passkeys,omitempty"`
 	// Missing unless they have linked an account for single sign-on, which is then their only way in. With
 	// other_provider, it is not at this origin's provider, and they need a recovery link.
-	Sso           *string `protobuf:"bytes,9,opt,name=sso,proto3,oneof" json:"sso,omitempty"`
+	Sso *string `protobuf:"bytes,9,opt,name=sso,proto3,oneof" json:"sso,omitempty"`
+	// That account's email address or user name when it was linked, or else its subject. It identifies nobody.
+	SsoAccount    *string `protobuf:"bytes,10,opt,name=sso_account,json=ssoAccount,proto3,oneof" json:"sso_account,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -251,6 +253,13 @@ func (x *Member) GetPasskeys() int32 {
 func (x *Member) GetSso() string {
 	if x != nil && x.Sso != nil {
 		return *x.Sso
+	}
+	return ""
+}
+
+func (x *Member) GetSsoAccount() string {
+	if x != nil && x.SsoAccount != nil {
+		return *x.SsoAccount
 	}
 	return ""
 }
@@ -1004,7 +1013,7 @@ const file_streamgate_api_v1_people_proto_rawDesc = "" +
 	"\a_walletB\a\n" +
 	"\x05_roleB\a\n" +
 	"\x05_siteB\x06\n" +
-	"\x04_sso\"\x83\x03\n" +
+	"\x04_sso\"\xb9\x03\n" +
 	"\x06Member\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12%\n" +
@@ -1020,9 +1029,13 @@ const file_streamgate_api_v1_people_proto_rawDesc = "" +
 	"\flast_seen_at\x18\a \x01(\v2\x1a.google.protobuf.TimestampB\x06\x8a\xe7\x18\x02p\x01R\n" +
 	"lastSeenAt\x12\x1f\n" +
 	"\bpasskeys\x18\b \x01(\x05H\x00R\bpasskeys\x88\x01\x01\x122\n" +
-	"\x03sso\x18\t \x01(\tB\x1b\x8a\xe7\x18\x17\x12\x15linked other_providerH\x01R\x03sso\x88\x01\x01B\v\n" +
+	"\x03sso\x18\t \x01(\tB\x1b\x8a\xe7\x18\x17\x12\x15linked other_providerH\x01R\x03sso\x88\x01\x01\x12$\n" +
+	"\vsso_account\x18\n" +
+	" \x01(\tH\x02R\n" +
+	"ssoAccount\x88\x01\x01B\v\n" +
 	"\t_passkeysB\x06\n" +
-	"\x04_sso\"\x8a\x02\n" +
+	"\x04_ssoB\x0e\n" +
+	"\f_sso_account\"\x8a\x02\n" +
 	"\n" +
 	"Invitation\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +

@@ -83,6 +83,8 @@ const directsMoney = (g: Grant): boolean => money.split(',').includes(g.kind);
 
 function revokeQuestion(kind: string): string {
   switch (kind) {
+    case 'recovered_passkey':
+      return t('Revoke it? This person is signed out, and may need a new recovery link.');
     case 'sale':
       return t('End this sale for good? Buyers keep their passes.');
     case 'royalty':
@@ -97,8 +99,10 @@ function revokeQuestion(kind: string): string {
 
 function revokeAllQuestion(grants: Grant[]): string {
   const has = (...kinds: string[]): boolean => grants.some((g) => kinds.includes(g.kind));
+  const recovered = grants.filter((g) => g.kind === 'recovered_passkey').map((g) => g.name);
   const sentences = [
     has('member', 'node') ? t('Revoke all but members and nodes?') : t('Revoke everything in this list?'),
+    recovered.length > 0 && t('This signs out {names}, who may need a new recovery link from you.', { names: recovered.join(', ') }),
     has('key', 'webhook') && t('Programs that use these keys or webhooks stop working.'),
     has('sale', 'royalty', 'offer_link') && t('Sales, royalties and links end for good, so confirm first those that you want to keep.'),
     has('stripe_account') && t('Nobody can buy by card until an owner confirms the Stripe account.'),

@@ -22,7 +22,7 @@ export function LinkAccount({ provider: { name, url }, isRecent }: Props): JSX.E
       <h2>{t('Sign in with {name}', { name })}</h2>
       <p>
         {t(
-          'Once you link your account there, it is your only way in: your passkeys and your wallet no longer open the studio.',
+          'Once you link your account there, it is your only way in: your passkeys and your wallet are removed from the studio. Choose the account that your organisation manages.',
         )}
       </p>
       <p class="buttons">

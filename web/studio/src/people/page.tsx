@@ -24,6 +24,7 @@ interface Member {
   role: string;
   passkeys?: number;
   sso?: 'linked' | 'other_provider';
+  sso_account?: string;
   last_seen_at?: string | null;
 }
 
@@ -66,8 +67,8 @@ function roleQuestion(name: string, role: string): string {
 }
 
 /** How a member signs in. Those without a wallet have the zero address. */
-function waysOf({ wallet, passkeys, sso }: Member, provider: Provider | undefined): string {
-  if (sso === 'linked') return t('Single sign-on');
+function waysOf({ wallet, passkeys, sso, sso_account: account }: Member, provider: Provider | undefined): string {
+  if (sso === 'linked') return t('Single sign-on as {account}', { account: account ?? '' });
   if (sso || provider?.required) return t('Needs a recovery link to sign in');
 
   const ways = [!/^0x0+$/.test(wallet) && short(wallet), passkeys && t('{n} passkeys', { n: passkeys })];

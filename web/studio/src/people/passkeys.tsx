@@ -43,9 +43,9 @@ export function Passkeys({ me }: { me: Me }): JSX.Element {
   if (me.sso) {
     return (
       <EmptyState sign="in" title={t('Your account is linked')}>
-        {t('You sign in with {name}, at least every eight hours, and need no passkey.', {
-          name: provider?.name ?? '…',
-        })}
+        {t(
+          'You sign in through single sign-on, at least every eight hours. To change that, ask another owner or the operator for a recovery link.',
+        )}
       </EmptyState>
     );
   }

@@ -16,10 +16,13 @@ import { useAct } from '../use';
 type Way = 'passkey' | 'wallet' | 'token' | 'sso';
 
 /** Why signing in failed, in words. */
-function why(e: unknown, way: Way): string {
+function why(e: unknown, way: Way, provider: Provider | undefined): string {
   if (e instanceof WalletError && e.why === 'declined') return t('You declined in your wallet. Nothing was signed.');
   if (e instanceof WalletError && e.why === 'locked') return t('Your wallet is locked. Unlock it and try again.');
   if (e instanceof WalletError && e.why === 'pending') return t('Your wallet has a question open. Answer it there first.');
+  if (e instanceof Problem && e.kind === 'not-a-member' && provider) {
+    return t('No team member signs in with this. If you have switched to {name}, use that. Otherwise ask an owner for a link.', { name: provider.name });
+  }
   if (e instanceof Problem && e.kind === 'not-a-member') {
     return way === 'passkey'
       ? t('This passkey does not open the studio. Choose the one whose name begins with “Studio”, or ask an owner for a recovery link.')
@@ -122,7 +125,7 @@ export function SignInPage({ invitation, problem, keepsPage, entered }: Props): 
         {advice && <p class="soft up1">{advice}</p>}
         {noPasskeys && !provider && <p class="soft up1">{noPasskeys} {!advice && !elsewhere && !offer?.recovery && t('You can also open this page in a browser that has your wallet.')}</p>}
         {problem && !act.error && <p class="stop up1" role="alert">{problem}</p>}
-        {act.error !== undefined && !hasEnded(act.error) && <p class="stop up1" role="alert">{why(act.error, way)}</p>}
+        {act.error !== undefined && !hasEnded(act.error) && <p class="stop up1" role="alert">{why(act.error, way, provider)}</p>}
         <div class="enter up2">
           {provider && !elsewhere && (
             <button type="button" class="main" disabled={act.busy} onClick={bySSO}>

@@ -37,7 +37,7 @@ export function ShopLink({ path, note }: { path: string; note: string }): JSX.El
       </div>
       {(url.value || words.value) && (
         <div class="field">
-          <label for="shop-words">{t('Words on the button')}</label>
+          <label for="shop-words">{t('Button label')}</label>
           <input
             id="shop-words"
             dir="auto"

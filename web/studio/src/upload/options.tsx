@@ -46,10 +46,10 @@ export function UploadOptions({ value, set }: { value: Options; set: (options: O
           on={value.trace}
           disabled={false}
           set={(trace) => set({ ...value, trace })}
-          title={t('Mark each viewer’s copy')}
+          title={t('Watermark each viewer’s copy')}
         >
           {t(
-            'You can then find out whom a leaked copy came from. The mark can show as faint blotches on flat slides, above all dark ones. The video takes twice the time to prepare, and twice the space.',
+            'You can then find out whom a leaked copy came from. The watermark can show as faint blotches on flat slides, above all dark ones. The video takes twice the time to prepare, and twice the space.',
           )}
         </Choice>
       )}

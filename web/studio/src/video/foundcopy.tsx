@@ -100,7 +100,7 @@ function status(trace: Trace | undefined): string {
     case 'waiting':
       return t('Waiting for another copy');
     case 'reading':
-      return t('Reading the mark: {percent} %', { percent: trace.percent });
+      return t('Reading the watermark: {percent} %', { percent: trace.percent });
     case 'done':
     case 'failed':
       return t('The copy has been deleted.');

@@ -13,11 +13,11 @@ import { prepared } from './status';
 function note(v: Video): string {
   if (v.gate?.public && v.traced)
     return t('While everyone may watch, copies of viewers who do not sign in name nobody.');
-  if (v.traced && !v.trace) return t('This file stays marked. The next one will not be.');
+  if (v.traced && !v.trace) return t('This file keeps its watermark. The next one will have none.');
   if (v.trace && !v.traced && prepared(v))
-    return t('This file is not marked. Replace it below, and the new one will be.');
+    return t('This file has no watermark. Replace it below, and the new one will have one.');
   return t(
-    'The mark is hard to see, but can show as faint blotches on flat slides, above all dark ones. Viewers are told of it. The video takes twice the time to prepare, and twice the space.',
+    'The watermark is hard to see, but can show as faint blotches on flat slides, above all dark ones. Viewers are told of it. The video takes twice the time to prepare, and twice the space.',
   );
 }
 
@@ -32,7 +32,12 @@ export function Tracing({ video: v, save, busy, may }: SectionProps): JSX.Elemen
     <section aria-label={t('Leaks')}>
       <h2>{t('Leaks')}</h2>
       {may && !isOpenShow(v) && (
-        <Choice on={!!v.trace} disabled={busy} set={(trace) => set({ trace })} title={t('Mark each viewer’s copy')}>
+        <Choice
+          on={!!v.trace}
+          disabled={busy}
+          set={(trace) => set({ trace })}
+          title={t('Watermark each viewer’s copy')}
+        >
           {note(v)}
         </Choice>
       )}
