@@ -102,7 +102,7 @@ test('a creator schedules, rehearses, pauses and ends a show in the studio, and 
   await preview.locator('#live.on', { hasText: 'Live' }).waitFor({ state: 'attached' });
   await page.locator('.show .facts').getByText('1', { exact: true }).waitFor();
   await page.getByText('320 × 180, 25 fps').waitFor();
-  await page.getByLabel('Longest interval').selectOption({ label: '30 minutes' });
+  await page.getByLabel('Longest intermission').selectOption({ label: '30 minutes' });
   await check(page, 'studio-running');
 
   // The interval. Somebody who arrives during it is told too.
@@ -139,7 +139,7 @@ test('a creator schedules, rehearses, pauses and ends a show in the studio, and 
   await check(page, 'studio-next');
   await studio.press('Create the show');
   await page.getByText('This show has the key of your earlier show').waitFor();
-  assert.equal(await page.getByLabel('Longest interval').inputValue(), String(45 * 60));
+  assert.equal(await page.getByLabel('Longest intermission').inputValue(), String(45 * 60));
   await watch.page.goto(await page.locator('.side .copy code').first().innerText());
   await watch.page.getByText('You are signed in, and may watch.').waitFor();
   startEncoder(t, address);

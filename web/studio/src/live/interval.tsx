@@ -69,7 +69,7 @@ export function PauseLimit({ show, act, busy }: { show: Show; act: ShowAction; b
   };
   return (
     <p class="field">
-      <label for="pause-limit">{t('Longest interval')}</label>
+      <label for="pause-limit">{t('Longest intermission')}</label>
       <select
         id="pause-limit"
         aria-describedby="pause-limit-note"

@@ -1,1 +1,0 @@
-export{t as PassList}from"./list-DbPUh0-9.js";

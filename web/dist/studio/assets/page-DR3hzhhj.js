@@ -1,1 +1,0 @@
-export{t as CustomerPage}from"./page-BjA3-A_b.js";
