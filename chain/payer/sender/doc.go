@@ -24,6 +24,18 @@
 //   - Removed or moved by a reorg within an hour: it is resent if necessary, and the budget corrected. Its step and the
 //     pass's later ones are checked again.
 //
+// # Fees
+//
+// A transaction offers the node's suggested tip plus twice the base fee. It is replaced as soon as it would not cover
+// the next block's base fee, or after three blocks without any of the account's transactions. A replacement offers 13
+// % more or the current fees, whichever is higher, and at most five times the current fees.
+//
+// Polygon's nodes demand a tip of 25 gwei, even when they suggest less. If a rejection names such a minimum, the
+// transaction is replaced at the next block, and all others offer at least that tip for an hour.
+//
+// Once the daily limit is exceeded or the money is low, an empty transfer takes the place of each stuck transaction:
+// at once if that holds up others, and otherwise after 12 blocks.
+//
 // # Calls of providers
 //
 // While transactions are pending, the origin polls the head four times a block, at intervals of 0.25 to 1 s. For all

@@ -5971,6 +5971,7 @@ export interface components {
         };
         /** @description The likeliest reason why a customer cannot watch. */
         CustomerDiagnosis: {
+            /** @description The first of these that applies: - payment_failed: a membership's last payment is past due or unpaid. - unclaimed, arriving, not_arrived, refunded, disputed, expired, ended: why they have no valid pass. - stranded: their passkey belongs to an earlier domain. - seats_taken, pass_elsewhere, site_not_allowed, rule_changed, expired, ended: why they were refused or cut off in the last seven days. That does not count if the wallet was admitted afterwards, or if they then paid, or got, moved or recovered a pass. With pass_elsewhere, they signed in with a wallet of theirs that does not have the pass. - unclaimed, arriving, not_arrived: they have a valid pass, and are owed another. - no_pass: they were refused, and none of their passes opens that video. - none: nothing of this kind is known. */
             cause: components["schemas"]["CustomerCause"];
             /**
              * Format: date-time
@@ -5991,7 +5992,10 @@ export interface components {
         CustomerEntry: {
             /** Format: date-time */
             time: string;
-            /** @enum {string} */
+            /**
+             * @description Payments, refunds and disputes reach back to the first order. payment_failed is listed while the payment is missing, with the time when it was due. Each order has its last cancellation or withdrawal unless that was undone, and each pass its last replacement and recovery, its recent moves and its expiry. signed_in lists the devices that are signed in now. refused, cut_off, restored and taken_back cover 30 days, and 50 events for each of 20 wallets. Repeats within ten minutes are one entry; cut-offs of idle sessions, and waiting for confirmations, are left out.
+             * @enum {string}
+             */
             kind: "paid" | "refunded" | "disputed" | "payment_failed" | "cancelled" | "withdrawn" | "link_created" | "received" | "link_replaced" | "recovered" | "moved" | "expired" | "taken_back" | "signed_in" | "refused" | "cut_off" | "restored";
             pass_name?: string;
             /** @description Negative if it went back. */
@@ -7839,7 +7843,7 @@ export interface components {
             /** @description The wallets that the copy came from, the surest first. */
             matches: components["schemas"]["TraceMatch"][];
             /**
-             * @description Why a trace that is done names nobody.
+             * @description Why a trace that is done names nobody: - too_short: the copy has too few bits for this audience, or for a mix of two viewers' copies. - too_damaged: too few of its bits can be read. - another_video: it shows none of the video's stored files, or is changed beyond recognition. - no_mark: it is clean and has no watermark, like the original or other slides of the same design. - no_viewer: its watermark belongs to no recorded viewer.
              * @enum {string}
              */
             reason?: "another_video" | "no_mark" | "too_damaged" | "too_short" | "no_viewer";
@@ -7871,7 +7875,7 @@ export interface components {
             /** @description Id of the customer who has the wallet. */
             customer?: string;
             /**
-             * @description Why the wallet may not be a buyer's. With it, `name`, `email`, `order_id` and `customer` are missing.
+             * @description Why the wallet may be somebody else's than the buyer's: - link_replaced: the order's link was replaced after the wallet had its pass, as after a theft. - recovered: the pass was recovered by email, from this wallet or into it. - address_changed: the order got another email address after the wallet had its pass, so a stranger at the first one may have claimed it. Release 0.5 did not record this. - several_buyers: it has had the passes of different buyers. - moved_here: the pass was moved into it, and it has claimed none itself.
              * @enum {string}
              */
             doubt?: "link_replaced" | "recovered" | "address_changed" | "several_buyers" | "moved_here";

@@ -197,7 +197,18 @@ func (x *Customer) GetHistory() []*CustomerEntry {
 // The likeliest reason why a customer cannot watch.
 type CustomerDiagnosis struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	Cause string                 `protobuf:"bytes,1,opt,name=cause,proto3" json:"cause,omitempty"`
+	// The first of these that applies:
+	//   - payment_failed: a membership's last payment is past due or unpaid.
+	//   - unclaimed, arriving, not_arrived, refunded, disputed, expired, ended: why they have no valid pass.
+	//   - stranded: their passkey belongs to an earlier domain.
+	//   - seats_taken, pass_elsewhere, site_not_allowed, rule_changed, expired, ended: why they were refused or cut off in
+	//     the last seven days. That does not count if the wallet was admitted afterwards, or if they then paid, or got,
+	//     moved or recovered a pass. With pass_elsewhere, they signed in with a wallet of theirs that does not have the
+	//     pass.
+	//   - unclaimed, arriving, not_arrived: they have a valid pass, and are owed another.
+	//   - no_pass: they were refused, and none of their passes opens that video.
+	//   - none: nothing of this kind is known.
+	Cause string `protobuf:"bytes,1,opt,name=cause,proto3" json:"cause,omitempty"`
 	// When the payment was due, the pass expired or the customer was kept out.
 	Time     *timestamppb.Timestamp `protobuf:"bytes,2,opt,name=time,proto3,oneof" json:"time,omitempty"`
 	PassName *string                `protobuf:"bytes,3,opt,name=pass_name,json=passName,proto3,oneof" json:"pass_name,omitempty"`
@@ -284,10 +295,15 @@ func (x *CustomerDiagnosis) GetTitle() string {
 
 // A line of a customer's history.
 type CustomerEntry struct {
-	state    protoimpl.MessageState `protogen:"open.v1"`
-	Time     *timestamppb.Timestamp `protobuf:"bytes,1,opt,name=time,proto3" json:"time,omitempty"`
-	Kind     string                 `protobuf:"bytes,2,opt,name=kind,proto3" json:"kind,omitempty"`
-	PassName *string                `protobuf:"bytes,3,opt,name=pass_name,json=passName,proto3,oneof" json:"pass_name,omitempty"`
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Time  *timestamppb.Timestamp `protobuf:"bytes,1,opt,name=time,proto3" json:"time,omitempty"`
+	// Payments, refunds and disputes reach back to the first order. payment_failed is listed while the payment is
+	// missing, with the time when it was due. Each order has its last cancellation or withdrawal unless that was undone,
+	// and each pass its last replacement and recovery, its recent moves and its expiry. signed_in lists the devices that
+	// are signed in now. refused, cut_off, restored and taken_back cover 30 days, and 50 events for each of 20 wallets.
+	// Repeats within ten minutes are one entry; cut-offs of idle sessions, and waiting for confirmations, are left out.
+	Kind     string  `protobuf:"bytes,2,opt,name=kind,proto3" json:"kind,omitempty"`
+	PassName *string `protobuf:"bytes,3,opt,name=pass_name,json=passName,proto3,oneof" json:"pass_name,omitempty"`
 	// Negative if it went back.
 	Amount *string `protobuf:"bytes,4,opt,name=amount,proto3,oneof" json:"amount,omitempty"`
 	// Of a refusal or a cut-off.

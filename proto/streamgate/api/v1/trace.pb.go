@@ -37,7 +37,12 @@ type Trace struct {
 	ReceivedBytes int64 `protobuf:"varint,6,opt,name=received_bytes,json=receivedBytes,proto3" json:"received_bytes,omitempty"`
 	// The wallets that the copy came from, the surest first.
 	Matches []*TraceMatch `protobuf:"bytes,7,rep,name=matches,proto3" json:"matches,omitempty"`
-	// Why a trace that is done names nobody.
+	// Why a trace that is done names nobody:
+	// - too_short: the copy has too few bits for this audience, or for a mix of two viewers' copies.
+	// - too_damaged: too few of its bits can be read.
+	// - another_video: it shows none of the video's stored files, or is changed beyond recognition.
+	// - no_mark: it is clean and has no watermark, like the original or other slides of the same design.
+	// - no_viewer: its watermark belongs to no recorded viewer.
 	Reason *string `protobuf:"bytes,8,opt,name=reason,proto3,oneof" json:"reason,omitempty"`
 	// The same as a sentence, or why the trace has failed.
 	Detail *string `protobuf:"bytes,9,opt,name=detail,proto3,oneof" json:"detail,omitempty"`
@@ -198,7 +203,13 @@ type TraceMatch struct {
 	OrderId *string `protobuf:"bytes,6,opt,name=order_id,json=orderId,proto3,oneof" json:"order_id,omitempty"`
 	// Id of the customer who has the wallet.
 	Customer *string `protobuf:"bytes,7,opt,name=customer,proto3,oneof" json:"customer,omitempty"`
-	// Why the wallet may not be a buyer's. With it, `name`, `email`, `order_id` and `customer` are missing.
+	// Why the wallet may be somebody else's than the buyer's:
+	//   - link_replaced: the order's link was replaced after the wallet had its pass, as after a theft.
+	//   - recovered: the pass was recovered by email, from this wallet or into it.
+	//   - address_changed: the order got another email address after the wallet had its pass, so a stranger at the first
+	//     one may have claimed it. Release 0.5 did not record this.
+	//   - several_buyers: it has had the passes of different buyers.
+	//   - moved_here: the pass was moved into it, and it has claimed none itself.
 	Doubt *string `protobuf:"bytes,8,opt,name=doubt,proto3,oneof" json:"doubt,omitempty"`
 	// Sentences about the wallet as a whole.
 	Detail *string `protobuf:"bytes,9,opt,name=detail,proto3,oneof" json:"detail,omitempty"`
