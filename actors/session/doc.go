@@ -38,6 +38,12 @@
 // The package leaves to others: reading chains (Decider), the order and completeness of ownership
 // changes (actors/ledger), and storing receipts (Audit).
 //
+// # Questions without an answer
+//
+// The edge repeats a question after 2 s, which is six round trips to a provider 300 ms away. If its view of the chain
+// was already stale, for example because the machine was asleep, the session is suspended at once. A watcher that lacks
+// the requested block waits for that branch, while the edge asks the next watcher.
+//
 // # Rechecks
 //
 // Each wallet is rechecked at its own offset, to spread the load. An edge collects due rights for about a second and

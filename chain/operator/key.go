@@ -1,5 +1,9 @@
 // Package operator acts on a chain with a private key: it deploys our
 // contracts, mints and transfers passes, and registers videos.
+//
+// A transaction that stays pending is replaced by one that offers 13 % more, or twice the current base fee if that is
+// higher, up to the caps. If the node rejects the tip and names its minimum, as on Polygon, that minimum is sent
+// instead, unless it exceeds a cap.
 package operator
 
 import (

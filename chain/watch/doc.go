@@ -14,6 +14,15 @@
 // fetch_logs.go → logs_to_changes.go (ownership changes) → journal_commit_and_undo.go (journal
 // and window, in one transaction) → view.go (what readers see).
 //
+// # Reads for a lost right
+//
+// One round of reads (expected_calls.go) is enough to decide about a loss. It takes a second round if:
+//
+//   - the next block arrives during the reads, because some providers then answer with that block's state;
+//   - a contract reverts one of several calls without a reason;
+//   - the decision needs a fact that the previous decision could not foresee, such as whether the buyer is a
+//     token-bound account.
+//
 // # Resting
 //
 // With Chain.Rest, a chain that nobody needs is polled rarely (rest.go, follow_slowly.go). The blocks in between are
@@ -42,4 +51,29 @@
 //
 // A block that a trusted bloom filter rules out costs only the head, once or every 4 s: 1 to 3 calls. For a new
 // contract, the watcher reads the window's logs in two calls, or more if the provider limits the block range.
+//
+// # Block time, starts and stalls
+//
+// The measured block time sets how often the watcher polls without a WebSocket, when the chain counts as stalled, and
+// when /readyz warns.
+//
+// A new watcher starts 32 blocks below the head. So does a watcher that has missed more than 64 blocks or its whole
+// undo window, after it has read the missed logs in ranges. A resting chain also wakes with a short undo window. Until
+// the window refills, a deeper reorg makes edges recheck all sessions, and counts in streamgate_chain_resets_total.
+//
+// On chains without empty blocks, the head counts as current while the provider responds and no other provider has a
+// newer block. The others are asked after five block times (at least 7.5 s).
+//
+// If an event may be a transfer but omits the wallets or the token, edges recheck all sessions on that contract,
+// starting with any wallets that it names.
+//
+// # While a chain rests
+//
+// Other providers are probed every 5 minutes, and at once if the head looks old. A waking watcher waits for them, for
+// up to call_timeout. Gas prices, the finalized block, and the index's comparison with the chain are refreshed every 30
+// minutes, and the paying account's balance every 2 minutes.
+//
+// A poll takes three calls, plus one for each range of logs. The watcher finds the longest range that the provider
+// accepts, and chain status shows it under LOGS. If a minute has more than eight such ranges, it polls more often, so
+// that waking stays fast.
 package watch

@@ -17,6 +17,11 @@
 // covers that.
 //
 // The cost: an edge that only some regions cannot reach stays in all answers; browsers then use the second address.
+//
+// # Timing
+//
+// The second and third probes follow within a second, so an edge that refuses connections is detected in about two
+// seconds. A starting edge is probed three times a second for up to ten seconds, and is up at its first success.
 package reach
 
 import (

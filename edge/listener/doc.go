@@ -60,4 +60,15 @@
 //
 // With 200 segments in transit on its connection, a key waits 0.1 s instead of 0.5 s over HTTP/3 (20 Mbit/s), and 0.4 s
 // instead of 5 s over HTTP/2 (32 Mbit/s).
+//
+// # Address validation and shutdown
+//
+// Address validation. Above 500 new QUIC connections a second, or with half of the slots taken, clients must answer a
+// Retry. Unvalidated addresses get at most three times the data they sent.
+//
+// Shutdown. The edge sends GOAWAY, accepts no new requests, and gives running ones up to 2 s. A draining edge's
+// redirects over HTTP/2 come with GOAWAY too.
+//
+// An edge requests a 32 MiB receive buffer to limit packet loss under load; with CAP_NET_ADMIN it gets that regardless
+// of net.core.rmem_max.
 package listener

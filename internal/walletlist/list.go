@@ -5,6 +5,9 @@
 // caller must name a column. The package resolves no names and reads no chain.
 //
 // ReadOrders reads the same kinds of files for people who have no wallet yet.
+//
+// A wallet's name comes from a column such as Name, First name and Last name, or Email. Without headings, it is the
+// first text beside the address. A comment begins with # or //, but "#12,0x…" is a numbered row.
 package walletlist
 
 import (

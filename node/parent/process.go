@@ -5,6 +5,26 @@
 // fails its trial, the parent goes back to the committed one, without the help of any other node.
 //
 // The parent is the program that was committed when it started.
+//
+// # What the parent does
+//
+// When a program is installed, the parent copies it, and has it check the configuration. That check is repeated at the
+// next "rollout status" or "start" after the configuration changes. When the running or committed release is installed
+// again, it unstages the other programs: it deletes damaged ones, and marks the rest "(previous)", which only "start
+// --version" runs.
+//
+// When a rollout switches the node, the parent checks the configuration with both releases, and restarts the node
+// without node.drain_on_stop. An edge then redirects or holds players for up to 3 s, until it knows the head of each
+// chain.
+//
+// It reverts to the committed release if the new one exits, fails its trial, sends no heartbeat for 5 s, or has no
+// verdict after 9 s. The last timeout is suspended during an outage elsewhere, the wait for a distant observer, the
+// check of real videos (up to a minute), and while the node waits for a CPU at least half of the time. A node that
+// starts slowly gets three times as long as its last start took. It also reverts when the file releases/undo appears,
+// which it deletes.
+//
+// It restarts the committed release if that exits, or sends no heartbeat for 15 s. After a restart of the machine it
+// runs the same release, with the same fallback.
 package parent
 
 import (

@@ -48,4 +48,15 @@
 // deleted/<video> for each deletion. In PostgreSQL, there is an empty row witness/… for each recent commit.
 //
 // "streamgate doctor" deletes leftover probes/<random> objects that are over an hour old.
+//
+// # When the mark changes, and the sweep
+//
+// The mark changes within about 5 s of a creator's or an operator's change, before content is stored, before a video
+// counts as packaged, and at a clean stop. Viewers' activity never changes it.
+//
+// The leader deletes at most 1,000 objects every 10 s, logs unreferenced objects deleted, and counts them in
+// streamgate_store_deleted_objects_total. The sweep makes one query per 1,000 objects, and logs bucket swept.
+//
+// A single unknown object is enough if release 0.2 or older may have stored it: the bucket has no marker, or the object
+// is over 30 s newer than the marker that the leader found.
 package store

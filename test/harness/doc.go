@@ -16,4 +16,15 @@
 // Package viewer signs viewers in and plays videos. The other packages below this one have few dependencies, so that
 // unit tests can import them: ports reserves ports, wait polls for a condition, tier selects tests, hardfork
 // selects the dev chain's fork, netlab builds and disturbs networks, and pgtest and s3test run storage servers.
+//
+// # Simulated provider latency
+//
+// Nodes are 150 ms from their RPC provider in the browser tests, in the Go tests that start a demo, and in
+// test-payments and test-cards. The tests' own wallets reach the chain directly. To keep CI short, test-payments-short
+// has that latency only for a sponsored claim, a purchase for USDC and one by card. To change it, use:
+//
+//   - for a run, or in streamgate demo: the variable that test/browser/demo.mjs sets;
+//   - during a browser test: setProviderDelay and setProviderDown of test/browser/provider.mjs;
+//   - during a Go test: [Cluster.SetProviderDelay];
+//   - in test/faults/payments: the flag -round-trip 300ms.
 package harness

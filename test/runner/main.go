@@ -1,5 +1,16 @@
 // Command runner runs a name from test/suites.yaml: a suite, a group of suites, a benchmark or a task. The Makefile
-// passes it every target that it does not know itself. docs/testing.md describes what it prints and how it resumes.
+// passes it every target that it does not know itself. docs/testing.md says how to use it.
+//
+// A run first installs and builds what its suites need. It then runs their steps in parallel, except steps that assert
+// on timing or need the machine to themselves. The number of parallel steps (JOBS) is the number of cores plus one, but
+// a suite runs at most one file per core.
+//
+// If a step fails, its output is shown, and the others continue. At the end, it runs again alone, unless RETRY=no. If
+// it passes then, so does the run, and the report names the step and its tests as a FLAKE. A retry never excuses a data
+// race, or a failure of a suite that is marked once. If more than five steps fail, none is retried.
+//
+// If a command that failed or was interrupted is repeated, steps that have passed are left out, provided that the
+// commit, the uncommitted changes and the steps' variables are the same. RESUME=no turns that off.
 package main
 
 import (

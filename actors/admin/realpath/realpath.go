@@ -4,6 +4,17 @@
 // An origin names samples of its catalog that it can read. A new edge must fetch them, and its viewers must fare like
 // those of an old edge. A new origin must transcode a clip, and an edge must fetch that and the samples from it. What
 // has a cause outside of the release fails nothing, and what could not be tried is reported as unchecked.
+//
+// # What a new node must do
+//
+// An edge must fetch the metadata and a random segment of the newest public video and the newest gated one from the
+// origin, with and without its caches. Once, it also uses up a login nonce, and gets and leases a key of the public
+// video, which must decrypt the segment.
+//
+// An origin must transcode and package a clip of one second, once. An edge must fetch its segment, and do all of the
+// above. The clip is in no catalog and no bucket, and workers are not involved.
+//
+// Failures are also ignored while the edge is full, a chain is stale, or an origin or watcher restarts.
 package realpath
 
 import (

@@ -19,4 +19,13 @@
 //
 // Independent origins do not share the plan. Before it starts one, an origin marks itself as starting and asks the
 // others whether they have one. Two that start at once may both be refused, but never both accepted.
+//
+// # Order and commit
+//
+// The canary is a node with only the edge role if possible, and never an origin. An edge's drain is skipped if no other
+// edge could take its viewers. The next step starts when the soak is over and the nodes are ready again. A node that
+// joins meanwhile becomes the last step. An undo takes the nodes in reverse order, each edge after its drain.
+//
+// No node commits before all nodes run the release, so a failure on a retired edge still undoes the rollout. If the
+// release fails on a node after others have committed, that node retries it every minute.
 package rollout

@@ -34,4 +34,28 @@
 // An origin or a DNS server observes an edge, else another edge, if possible in the same region. It tries the edge's
 // public address, then the node's advertised host with the port of edge.addr. If edges share a public URL, it uses only
 // the latter.
+//
+// # Which versions get a trial
+//
+// trial.json in the data folder records the last two versions that passed. Any other version gets a trial, as does a
+// version that failed or got no verdict.
+//
+// A new node has no such record, so it compares itself with the nodes in service (an edge only with edges). It skips
+// the trial if there are none, or if one of them runs its version and that version has failed nowhere.
+//
+// A trial that failed only with errors is retried after a minute, with exponential backoff up to 16 minutes.
+//
+// An answer that takes over 2 s is a failure. A trial is also inconclusive while viewers fill the edge.
+//
+// # Other roles, and viewers during a trial
+//
+// An origin must accept the admin token at GET /v1/whoami, and refuse a caller without one. A watcher must admit a
+// wallet that is on an allow list, and refuse one that is not. A DNS server must answer with the SOA record of its
+// zone. Each needs 20 successes.
+//
+// Every node must also be ready, apart from problems with chains, storage, its machine or other nodes.
+//
+// An edge tests itself if its observer cannot connect over TCP or UDP, and could not before the upgrade either. When a
+// release fails after it has passed, the edge closes all connections, which cuts the responses under way. Requests of a
+// CDN are never redirected: they wait or get 503.
 package verdict

@@ -60,4 +60,20 @@
 //
 // A provider that hangs delays all payments of its chain by one call_timeout. The command line has a simpler sender of
 // its own in chain/operator, because it waits for one transaction and has no database.
+//
+// # Reservations and burns
+//
+// A transaction reserves a fifth more than its gas. Besides batches, at most 64 claims, 64 burns, 64 other changes, 16
+// free passes for passkeys and 16 gifts are under way on a chain.
+//
+// Pending transactions count with their highest cost. A burn also goes first when the node's pool is full, and ends an
+// unsent renewal or move of its pass.
+//
+// A move burns the pass only if the key has the minter role, and if the budget and the money above that reserve cover
+// both transactions. Its minting may then use the reserve.
+//
+// Each transaction also takes an estimate and a broadcast, and a batch one more call to check its passes.
+//
+// A database without a nonce, such as one of release 0.5, searches for lost collections with 250 requests instead of
+// 5,000, also after an upgrade.
 package sender

@@ -1,5 +1,14 @@
 // Package gas monitors the fees of chains: base fee, tips, and what a rollup charges for data on L1,
 // with a day of history and an alert threshold. It enforces nothing: chain/operator has its own caps.
+//
+// # What is read
+//
+// Once a minute, unless the chain rests, a watcher reads the next base fee, and the 10th, 50th and 90th percentile tips
+// of the last 20 blocks (eth_gasPrice on chains without base fees). On rollups, it also reads the L1 fee of a pass
+// transfer: getL1Fee on OP Mainnet, Base and Scroll, and ArbGasInfo.getPricesInWei on Arbitrum, where the fee is part
+// of the gas used.
+//
+// The warning clears when the price is 10 % below the limit.
 package gas
 
 import (

@@ -14,4 +14,32 @@
 //
 // After a provider refuses a call for its rate, the sender makes 10 calls a second. Each further refusal halves that,
 // down to 2. The rate doubles after each minute without a refusal, and is back to normal after five.
+//
+// # Failover and retries
+//
+// The watcher fails over after one timeout; after one response that limits the rate (429, -32005), reports an exhausted
+// quota (402) or budget, or refuses the API key (401, or an error that says so); after three responses in a row with
+// invalid data, another chain, or an error instead of the head; after five failed reads in a row from a provider that
+// sends new blocks; after five attempts that contradict its own block hashes or the quorum; after ten block times, and
+// at least 15 s, without a new block; and after two comparisons, 30 s apart, in which it lags 15 s behind another.
+//
+// A circuit breaker pauses a failed provider for 1 s, doubling up to 30 s, then probes it with one call. An exhausted
+// quota pauses it for 10 minutes. A sole provider is retried within 5 s, or 15 s if its quota is exhausted. Providers
+// that are not in use are probed every 30 s, even during a pause, and less often while the chain rests.
+//
+// If no other provider has been free of errors for a minute, the watcher waits out a rate limit instead of failing
+// over, and retries the refused calls up to four times.
+//
+// A provider counts as failed, and the node warns, until a call succeeds. Refusing only a method, a long batch or a
+// range of logs is not a failure.
+//
+// # The sender's share of a budget
+//
+// Calls that follow the head go first, and a fifth of the burst is reserved for them. With per_second, the sender makes
+// at most half of the calls that the watcher leaves, in bursts of a fifth. It waits while the watcher uses the rate,
+// and tries another provider after 10 s.
+//
+// With per_day, it leaves a tenth, plus the calls that following the head will take until midnight UTC at the rate of
+// the last ten minutes. A node without a watcher reserves nothing. A refused call of the sender never pauses the
+// provider for the watcher.
 package provider

@@ -39,4 +39,29 @@
 //
 // A fill fails when a viewer has waited 30 s for a byte, or after 3 minutes. It is cancelled when no viewer or prefetch
 // needs it, unless half of the segment has arrived and the edge has room for more prefetches.
+//
+// # Sources and prefetching
+//
+// The disk has every block that this edge fetched from an origin, because its peers will ask for it. If a segment's
+// owner does not respond, the next edge in the hash order is asked, then an origin, preferably in the region. If no
+// origin is reachable, two other edges of the region are asked, and then the caches of other regions; while origins are
+// silent, these come first. Requests from peers skip that step, to prevent loops.
+//
+// "Not found" is cached for 2 s. For each video being watched, the next edge.prefetch segments are prefetched, two at a
+// time.
+//
+// # When the disk fails
+//
+// The reason is "full" when no segment is left to evict. If a read takes over 300 ms, or writes lag, the cache fetches
+// from other nodes and drops late writes ("slow"). If a read fails, it deletes that database ("failing"). A database
+// that cannot be opened, or crashed the process, is deleted at the next start. A corrupt block is fetched again.
+//
+// # The fallback
+//
+// It covers each viewer's position first, and then the start of the video. An edge starts fetching it once a video has
+// played there for 10 s, one segment at a time and at low priority.
+//
+// An unused budget accumulates for an hour.
+//
+// If the budget runs out, videos take turns, and the nearest segments come first.
 package cache

@@ -6,6 +6,13 @@
 // does not delay viewers of videos that the edge knows. Gates stay correct: sessions learn of changes
 // from the same feed that drops entries here, a dropped entry is never served again, and a Guard
 // withholds entries while the edge is behind on that feed.
+//
+// # Without an origin
+//
+// Edges poll each origin every second. While none answers, facts are served from memory, until the edge learns that the
+// video changed; requests wait at most 200 ms for a refresh. Watchers poll each origin four times a second for the
+// position of its catalog and of its closed sessions, and pass that on, with its age, to the edges that poll them. So
+// an isolated edge can tell that it has missed a change (docs/region-loss.md).
 package metadata
 
 import (

@@ -63,4 +63,28 @@
 //   - 10 s if other responses arrive, but nothing of a show, a manifest, or a segment that a viewer needs from another
 //     edge;
 //   - 30 s if a manifest arrives, but is not complete.
+//
+// # On a slow link
+//
+// Viewers' requests come before prefetches. A prefetch starts after the segments that viewers were already waiting for.
+// Once a viewer has waited a second, running prefetches pause, and later continue at the same byte. This also holds for
+// prefetches through another edge.
+//
+// Nothing urgent waits behind video. Each of these has its own connections: segments; shows; manifests; events; leases,
+// logins and sign-outs; revocations; gossip; workers' reports.
+//
+// Video backs off from a full queue. All connections share the queue of the slowest router. If an origin or worker
+// loses over 4 % of its packets for two seconds while the round trip is a quarter longer than usual, it lowers that
+// connection's rate, at most by half and for a minute at a time.
+//
+// Little is buffered. A connection between nodes holds about 128 KiB of unsent data, so a cancelled fetch soon frees
+// the link.
+//
+// Without BBR at the origin, an edge spreads its fetches over up to eight connections, as long as the link has room.
+// Each segment still arrives at the speed of a single connection, so the first viewers of a video get a smaller
+// rendition.
+//
+// Normally, an origin pushes the parts of all renditions of a show to each region's relay. If sending one update takes
+// a second, the origin only announces the parts for the next ten minutes, and the edge fetches the renditions that its
+// viewers play.
 package upstream

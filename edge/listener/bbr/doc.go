@@ -20,4 +20,10 @@
 //   - Rounds that include a pause do not age the estimate.
 //   - Any pause in the last five seconds replaces probeRTT, so a player that keeps up never meets that phase.
 //   - Bursts last 4 ms instead of 1 ms, which saves CPU time.
+//
+// # Metrics
+//
+// A connection counts in streamgate_edge_quic_* once it has carried 100 KB, which leaves out health checks, and is
+// sampled about every 5 s while it carries video. Small segments and the parts of shows do not fill a fast connection,
+// so its capacity may exceed its delivery rate.
 package bbr

@@ -3,6 +3,15 @@
 // The command line, the API and the studio all use it.
 //
 // Whatever it leaves out or changes is in a note with its line. The result is sorted and fits the limits of a video.
+//
+// # Ambiguous times
+//
+//   - 1.30 is minutes and seconds, unless the file has other fractions such as 12.5, or the times fit the video only as
+//     seconds. A bare number among clock times is seconds.
+//   - A timeline that begins at 01:00:00, past the video's end, is moved an hour earlier. A timecode's frames are
+//     dropped.
+//   - 01:30:00 throughout, mostly past the video's end, is 1:30, which a spreadsheet took for a time of day.
+//   - Times out of order that add up to the video's length are the chapters' lengths, as in a track list.
 package chapterlist
 
 import (

@@ -2,6 +2,9 @@
 // alternatives, and which of those is the default. Each decision gets a note for the creator.
 //
 // It reads no file. origin/media/probe describes and measures the tracks, and origin/media/encode mixes them.
+//
+// The file's default track is the default, unless it stays below -50 dB. Mono tracks that are marked left and right
+// become one stereo track. Channels without a speaker layout are all mixed in, on both sides.
 package soundtrack
 
 import (

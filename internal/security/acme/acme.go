@@ -5,6 +5,13 @@
 // Listeners load it from there, so that a renewal does not disturb them. While orders fail, the
 // file stays unchanged, and Check says what the operator can do. Keys are generated here and never
 // leave the machine.
+//
+// # Optional names, and retries
+//
+// A name that has worked is dropped only in the last eighth of the certificate's life. For the first day, these edges
+// retry a missing name at least every 15 minutes.
+//
+// Retries back off from one minute, tripling up to 6 hours, and wait at least an hour after a rate limit.
 package acme
 
 import (

@@ -3,6 +3,14 @@
 // It connects only where its guard allows, and ffmpeg never sees the address. Addresses are often signed, so they are
 // stored sealed, and errors name only their host. actors/video runs Supply, and repeats it after a restart.
 // Supply itself waits through a server's outages, so that it keeps what has arrived.
+//
+// # Retries
+//
+//   - If the server cannot be reached, sends nothing for 30 s, or answers 408, 429 or 5xx, the fetch keeps its slot and
+//     is retried for 30 minutes after the last new byte, with a backoff of up to a minute. A Retry-After beyond that
+//     fails it at once, as does any other refusal.
+//   - A broken connection resumes with a range request, if the size, the last 4 KiB and any ETag or Last-Modified are
+//     the same. Otherwise the fetch starts over, for five attempts in all.
 package fetch
 
 import (

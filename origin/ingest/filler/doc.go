@@ -21,4 +21,7 @@
 //     filling at once would lose sound that is merely late.
 //   - A show of sound alone has no picture track, so its recording gets a title card. If a picture follows, our player
 //     starts a new MediaSource at that point.
+//
+// A track that stops is filled after 2 s. Tracks up to 2 s apart are synchronized by their timestamps, and tracks up to
+// 10 s apart once the lag is measured. Until then, late sound is lost, and late pictures play in fast motion.
 package filler

@@ -22,4 +22,7 @@
 //   - The state stays "waiting", because programs rely on the four states.
 //   - A stream key is found by its hash, not by the id at its front, since it can move to another show. Only an open
 //     show's record admits an encoder. The history of a key only explains refusals and allows the next takeover.
+//
+// At most 40 rehearsals are stored. If a show's 360p rendition fails or falls 10 s behind, its viewers get the original
+// stream for the rest of the show.
 package live

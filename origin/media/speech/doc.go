@@ -5,4 +5,6 @@
 //
 // Models invent text for silence and music, repeat one line for minutes, and return sentences of half a minute. So no
 // answer is taken as it is: it is checked against the sound, and the cues are written here.
+//
+// A caption has at most two lines of 42 characters, or 21 in Chinese and Japanese, and lasts at most 7 s.
 package speech

@@ -7,4 +7,12 @@
 // It also sends news about orders by card, the codes with which customers sign in, and notices to the site's team.
 // While the server refuses the sender, throttles it or cannot be used, the outbox pauses and all messages wait. Health
 // reports that; telling the team is left to the caller.
+//
+// # When the server fails
+//
+// The outbox pauses if the sender is refused (any 5xx to MAIL FROM, "554 5.2.252", "Relay access denied"), at a quota
+// or a rate limit (421, 432, 454, "550 5.4.5"), and without a connection, TLS or the right password. A refused
+// recipient ("550 5.1.1") fails only that email. Three other replies in a row pause the outbox; if the server accepts
+// other emails, that one counts as deferred. Each retry sends the most urgent email and one other, and the first
+// success ends the pause. An intermittent rate limit is logged once an hour.
 package mail

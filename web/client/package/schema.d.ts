@@ -6200,7 +6200,7 @@ export interface components {
             took_ms?: number;
             /**
              * Format: date-time
-             * @description access.*: when the session ends at the latest.
+             * @description access.*: when the session ends, unless it is renewed, which has no event.
              */
             until?: string;
             /** @description access.*: the signed record of the decision. */
@@ -8715,7 +8715,9 @@ export interface components {
             watching: number;
             today: {
                 granted: number;
+                /** @description Without refusals for which only confirmations are missing. */
                 denied: number;
+                /** @description A wallet that loses several sessions at once counts once, and not at all if it was not watching. */
                 revoked: number;
                 restored: number;
                 /** @description Those of revoked who were cut off by a change of the gate or of the allowed sites. */

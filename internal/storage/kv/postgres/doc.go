@@ -20,4 +20,9 @@
 // connections are replaced, since they may lead to a former primary.
 //
 // These alternatives were rejected. Serving content keys from memory: each must be audited first.
+//
+// # A pooler's schema
+//
+// A schema that a pooler sets, as with connect_query, is only a fallback: it is used if it alone has the tables, or if
+// the user cannot create them in the default schema.
 package postgres

@@ -158,7 +158,7 @@ type EventData struct {
 	LogIndex    *uint32 `protobuf:"varint,6,opt,name=log_index,json=logIndex,proto3,oneof" json:"log_index,omitempty"`
 	// access.*: milliseconds from the request or the change on the chain until the decision was in force.
 	TookMs *float64 `protobuf:"fixed64,7,opt,name=took_ms,json=tookMs,proto3,oneof" json:"took_ms,omitempty"`
-	// access.*: when the session ends at the latest.
+	// access.*: when the session ends, unless it is renewed, which has no event.
 	Until *timestamppb.Timestamp `protobuf:"bytes,8,opt,name=until,proto3,oneof" json:"until,omitempty"`
 	// access.*: the signed record of the decision.
 	Receipt *Receipt `protobuf:"bytes,9,opt,name=receipt,proto3,oneof" json:"receipt,omitempty"`

@@ -1118,11 +1118,13 @@ func (x *ExportAnalyticsRequest) GetBy() string {
 }
 
 type Activity_Decisions struct {
-	state    protoimpl.MessageState `protogen:"open.v1"`
-	Granted  int32                  `protobuf:"varint,1,opt,name=granted,proto3" json:"granted,omitempty"`
-	Denied   int32                  `protobuf:"varint,2,opt,name=denied,proto3" json:"denied,omitempty"`
-	Revoked  int32                  `protobuf:"varint,3,opt,name=revoked,proto3" json:"revoked,omitempty"`
-	Restored int32                  `protobuf:"varint,4,opt,name=restored,proto3" json:"restored,omitempty"`
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	Granted int32                  `protobuf:"varint,1,opt,name=granted,proto3" json:"granted,omitempty"`
+	// Without refusals for which only confirmations are missing.
+	Denied int32 `protobuf:"varint,2,opt,name=denied,proto3" json:"denied,omitempty"`
+	// A wallet that loses several sessions at once counts once, and not at all if it was not watching.
+	Revoked  int32 `protobuf:"varint,3,opt,name=revoked,proto3" json:"revoked,omitempty"`
+	Restored int32 `protobuf:"varint,4,opt,name=restored,proto3" json:"restored,omitempty"`
 	// Those of revoked who were cut off by a change of the gate or of the allowed sites.
 	RevokedByRule int32 `protobuf:"varint,5,opt,name=revoked_by_rule,json=revokedByRule,proto3" json:"revoked_by_rule,omitempty"`
 	unknownFields protoimpl.UnknownFields
