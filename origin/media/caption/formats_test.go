@@ -27,6 +27,8 @@ func formatCases() []formatCase {
 		{"a line of one space", "WEBVTT\nKind: captions\n\n00:01.000 --> 00:02.000\n \nraise<00:01.500><c> it</c>\n\n00:02.000 --> 00:03.000\n \n \n\n00:04.000 --> 00:05.000\n \nnow", "1-2 raise it | 4-5 now", "-6 -8"},
 		{"WebVTT blocks", "WEBVTT\n\nNOTE check\n\nintro\n00:01.000 --> 00:02.000 line:1\n<v.loud Ann>Hi\n\nstray\nwords\n\n2\n00:03.000 --> 00:04.000\n<lang fr>Oui</lang>", "1-2 ^Hi | 3-4 Oui", "-3 -5 -6 -7 -9"},
 		{"WebVTT without empty lines", "WEBVTT\n00:01.000 --> 00:02.000\n12\n00:03.000 --> 00:04.000\nb", "1-2 12 | 3-4 b", ""},
+		{"a text that looks like times", "WEBVTT\n\n00:01.000 --> 00:02.000\n10:00:00 - 11:00:00\n\n00:03.000 --> 00:04.000\n9:30:00 – 9:45:00\nlunch",
+			"1-2 10:00:00 - 11:00:00 | 3-4 9:30:00 – 9:45:00\nlunch", ""},
 		{"rounded milliseconds", "1\n00:00:01,1000 --> 00:00:03,000\na\n\n2\n00:00:04,000 --> 00:00:59,1000\nb", "2-3 a | 4-60 b", "~2 ~6"},
 		{"long fractions", "1\n00:00:01.1000 --> 00:00:02.2500\na\n\n2\n00:00:03.123456 --> 00:00:04\nb", "1.1-2.25 a | 3.123-4 b", ""},
 		{"other separators", "1\n00:00:01:500 –> 00.00.02,000\na\n\n2\n00: 00: 03,000 -> 00：00：04，000\nb\n\n3\n5.5 --> 6\nc", "1.5-2 a | 3-4 b | 5.5-6 c", "~10"},

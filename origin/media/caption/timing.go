@@ -3,6 +3,7 @@ package caption
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -52,7 +53,8 @@ func timingAt(lines []string, i int, s syntax) (timing, bool) {
 		return timing{text: line}, damagedSBV.MatchString(line)
 	}
 	afterBlank := i == 0 || blank(lines[i-1])
-	afterName := !afterBlank && (i == 1 || blank(lines[i-2]))
+	// A caption without a number or a name begins with its times, and its text may look like times too.
+	afterName := !afterBlank && (i == 1 || blank(lines[i-2])) && !strings.Contains(lines[i-1], "-->")
 	afterNumber := afterName && counter.MatchString(lines[i-1])
 	arrow := strings.Contains(line, "-->")
 	if m := arrowTiming.FindStringSubmatch(line); m != nil {
@@ -61,7 +63,8 @@ func timingAt(lines []string, i int, s syntax) (timing, bool) {
 			t.settings, t.text = "", m[4]
 		}
 		precise := preciseStamp.MatchString(t.from) && preciseStamp.MatchString(t.to)
-		if precise && (arrow || len(m[2]) > 1 && t.text == "") || afterNumber || (afterBlank || afterName) && t.text == "" && (precise || arrow) {
+		isDash := slices.Contains([]string{"-", "–", "—"}, m[2])
+		if precise && (arrow || !isDash && t.text == "") || afterNumber || (afterBlank || afterName) && t.text == "" && (precise || arrow) {
 			return t, true
 		}
 		return timing{}, false
