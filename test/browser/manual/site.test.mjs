@@ -52,18 +52,23 @@ test('the sidebar has every page once', async (t) => {
   const links = await page.locator('.VPSidebar a').evaluateAll((all) => all.map((a) => a.getAttribute('href')));
   assert.deepEqual(['/', ...links].sort(), manual.toSorted());
   await page.screenshot({ path: await artifact('manual-home.png') });
-  await page.locator('.VPSidebar').getByRole('link', { name: 'Selling passes' }).click();
+  await page.locator('.VPSidebar').getByRole('link', { name: 'Selling on-chain' }).click();
   await page.getByRole('img', { name: 'The terms of a sale' }).evaluate((picture) => picture.decode());
   await page.screenshot({ path: await artifact('manual-selling.png') });
 });
 
 const searches = {
-  refund: '/cards.html#refunds-and-disputes',
+  refund: '/cards.html#refunds-and-chargebacks',
   OBS: '/live.html#go-live-with-obs',
   rollback: '/upgrading.html#rollback',
   subtitles: '/captions.html',
   'claim link': '/claim-links.html',
   backup: '/runbooks/restore.html',
+  watermark: '/tracing.html',
+  chargeback: '/cards.html#refunds-and-chargebacks',
+  subscription: '/memberships.html',
+  'live stream': '/live.html',
+  VPS: '/one-server.html',
 };
 
 for (const [words, want] of Object.entries(searches)) {
@@ -81,11 +86,17 @@ for (const [words, want] of Object.entries(searches)) {
   });
 }
 
+test('a link to a heading that has moved leads to its new place', async (t) => {
+  const page = await open(t, '/mail.html#the-daily-limit');
+  await page.waitForURL(`${site}/mail-server.html#the-daily-limit`);
+  await page.getByRole('heading', { name: 'The daily limit' }).waitFor();
+});
+
 test('every page fits a phone, whose menu leads to the others', async (t) => {
   const page = await open(t, '/claim-links.html', phone);
   await page.screenshot({ path: await artifact('manual-phone.png') });
   await page.getByRole('button', { name: 'Menu' }).click();
-  await page.locator('.VPSidebar').getByRole('link', { name: 'Live shows' }).click();
+  await page.locator('.VPSidebar').getByRole('link', { name: 'Live streams', exact: true }).click();
   await page.getByRole('heading', { name: 'Go live with OBS' }).waitFor();
   for (const path of manual) {
     await page.goto(site + path);
