@@ -33,7 +33,7 @@ export function sidebar(root: string): Item[] {
   const [, ...sections] = read('docs/README.md').split(/^## /m);
   return sections.map((section, i) => ({
     text: section.slice(0, section.indexOf('\n')),
-    collapsed: i > 1, // newcomers' and creators' pages are open
+    collapsed: i > 2, // newcomers' and creators' pages are open
     items: itemsOf(section, 'docs'),
   }));
 }
