@@ -19,6 +19,6 @@
 // Names stay reserved for edges that may return, until 1,000 nodes have joined with reusable codes.
 //
 // An origin with the CA's key issues its own new certificate if the current one is expired, missing, damaged, or not
-// valid yet because the clock was ahead. It does the same for a public certificate from the cluster's CA, but never for
-// your own files.
+// valid yet because the clock was ahead. It does the same for a public certificate from the cluster's CA, but never
+// replaces the operator's own files.
 package admission

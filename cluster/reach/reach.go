@@ -20,8 +20,9 @@
 //
 // # Timing
 //
-// The second and third probes follow within a second, so an edge that refuses connections is detected in about two
-// seconds. A starting edge is probed three times a second for up to ten seconds, and is up at its first success.
+// Three failed probes mark an edge down. After the first, the other two follow within a second, so an edge that refuses
+// connections is detected in about two seconds. A starting edge is probed three times a second for up to ten seconds,
+// and is up at its first success.
 package reach
 
 import (

@@ -23,14 +23,14 @@
 // # Recovery, weights and moves
 //
 // While an edge recovers, the networks that it does not get yet use another edge, unless that is over 50 ms farther. An
-// edge that is new, or was switched to another release, gets all at once. A lower load is announced only after 30 s, to
-// avoid flapping.
+// edge that is new, or was switched to another release, gets all networks at once. A lower load is announced only after
+// 30 s, to avoid flapping.
 //
 // All nodes assign viewers by their /24 or /56 in the same way, so viewers stay with their edge.
 //
-// There are two exceptions. A signed-in viewer who opens the video again within a minute stays, because the better edge
-// may be unreachable for them. A session that waits for a start also stays, because this edge has reserved capacity for
-// it.
+// A new session gets URLs at another edge if that is better by 30 ms or more, with two exceptions. A signed-in viewer
+// who opens the video again within a minute stays, because the better edge may be unreachable for them. A session that
+// waits for a start also stays, because its edge has reserved capacity for it.
 package steering
 
 import (

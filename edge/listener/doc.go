@@ -63,11 +63,13 @@
 //
 // # Address validation and shutdown
 //
-// Address validation. Above 500 new QUIC connections a second, or with half of the slots taken, clients must answer a
-// Retry. Unvalidated addresses get at most three times the data they sent.
+// Above 500 new QUIC connections a second, or with half of the slots taken, clients must answer a Retry. Unvalidated
+// addresses get at most three times the data they sent.
 //
-// Shutdown. The edge sends GOAWAY, accepts no new requests, and gives running ones up to 2 s. A draining edge's
+// At shutdown, the edge sends GOAWAY, accepts no new requests, and gives running ones up to 2 s. A draining edge's
 // redirects over HTTP/2 come with GOAWAY too.
+//
+// # UDP buffers
 //
 // An edge requests a 32 MiB receive buffer to limit packet loss under load; with CAP_NET_ADMIN it gets that regardless
 // of net.core.rmem_max.

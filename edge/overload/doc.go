@@ -48,11 +48,10 @@
 //
 // # Thresholds
 //
-// An edge is also full if the 95th percentile of its goroutines' scheduling delay is 5 ms or more, or a smaller delay
-// persists.
-//
-// It stays full until the load falls below 85 % of these thresholds. An edge with little work of its own is never full,
-// even on a busy machine.
+// An edge is full if it uses over 90 % of its processors or of edge.max_egress_bytes for some seconds, if the 95th
+// percentile of its goroutines' scheduling delay is 5 ms or more, or if a smaller delay persists. It stays full until
+// the load falls below 85 % of these thresholds. An edge with little work of its own is never full, even on a busy
+// machine.
 //
 // If a refusal lists another edge, the watch page tries that one once. Otherwise it waits for Retry-After plus up to a
 // second, and backs off to at most 15 s. hls.js uses its own delays.

@@ -54,9 +54,11 @@
 // The mark changes within about 5 s of a creator's or an operator's change, before content is stored, before a video
 // counts as packaged, and at a clean stop. Viewers' activity never changes it.
 //
-// The leader deletes at most 1,000 objects every 10 s, logs unreferenced objects deleted, and counts them in
-// streamgate_store_deleted_objects_total. The sweep makes one query per 1,000 objects, and logs bucket swept.
+// The leader deletes at most 1,000 objects every 10 s, logs "unreferenced objects deleted", and counts them in
+// streamgate_store_deleted_objects_total. The daily sweep looks for objects that the database does not know, with one
+// query per 1,000 objects, and logs "bucket swept".
 //
-// A single unknown object is enough if release 0.2 or older may have stored it: the bucket has no marker, or the object
-// is over 30 s newer than the marker that the leader found.
+// The sweep puts deletion on hold if it finds many unknown objects (docs/shared-origins.md). A single one is enough if
+// release 0.2 or older may have stored it: the bucket has no mark, or the object is over 30 s newer than the mark that
+// the leader found.
 package store

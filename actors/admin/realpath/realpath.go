@@ -14,7 +14,7 @@
 // An origin must transcode and package a clip of one second, once. An edge must fetch its segment, and do all of the
 // above. The clip is in no catalog and no bucket, and workers are not involved.
 //
-// Failures are also ignored while the edge is full, a chain is stale, or an origin or watcher restarts.
+// Failures are ignored while the edge is full, a chain is stale, or an origin or watcher restarts.
 package realpath
 
 import (

@@ -16,7 +16,8 @@
 // The trial video passes after 200 requests with at most one failure. It fails after five failures among the last 200
 // requests, in more than one burst, while the old edge has at most one. The same share of internal errors (500) for
 // real viewers fails it too, except while the edge's calls to other nodes fail. Timeouts are inconclusive while the
-// candidate is starved of CPU time, or while the observer is and there is no old edge.
+// candidate is starved of CPU time, or while the observer is and there is no old edge. An answer that takes over 2 s is
+// a failure. A trial is also inconclusive while viewers fill the edge.
 //
 // For real videos, the origin picks a random segment of the newest public video and of the newest gated one, among the
 // last 100 videos. It reads them first, so that a damaged video cannot fail a release. The checks run before the
@@ -45,8 +46,6 @@
 //
 // A trial that failed only with errors is retried after a minute, with exponential backoff up to 16 minutes.
 //
-// An answer that takes over 2 s is a failure. A trial is also inconclusive while viewers fill the edge.
-//
 // # Other roles, and viewers during a trial
 //
 // An origin must accept the admin token at GET /v1/whoami, and refuse a caller without one. A watcher must admit a
@@ -55,7 +54,8 @@
 //
 // Every node must also be ready, apart from problems with chains, storage, its machine or other nodes.
 //
-// An edge tests itself if its observer cannot connect over TCP or UDP, and could not before the upgrade either. When a
-// release fails after it has passed, the edge closes all connections, which cuts the responses under way. Requests of a
-// CDN are never redirected: they wait or get 503.
+// An edge tests itself if its observer cannot connect over TCP or UDP, and could not before the upgrade either.
+//
+// When a release fails after it has passed, the edge closes all connections, which cuts the responses under way. During
+// a trial, a CDN's requests are never redirected: they wait or get 503.
 package verdict

@@ -27,8 +27,8 @@
 // # Fees
 //
 // A transaction offers the node's suggested tip plus twice the base fee. It is replaced as soon as it would not cover
-// the next block's base fee, or after three blocks without any of the account's transactions. A replacement offers 13
-// % more or the current fees, whichever is higher, and at most five times the current fees.
+// the next block's base fee, or after three blocks without any of the account's transactions. A replacement offers 13 %
+// more or the current fees, whichever is higher, and at most five times the current fees.
 //
 // Polygon's nodes demand a tip of 25 gwei, even when they suggest less. If a rejection names such a minimum, the
 // transaction is replaced at the next block, and all others offer at least that tip for an hour.
@@ -43,6 +43,8 @@
 // find reorgs. It asks for a receipt only when the nonce shows that the transaction is mined. For an hour afterwards it
 // polls less and less often, down to every 30 s. While the chain rests, it reads only the balance, and leaves the
 // search for reorgs to the node's watcher (rest.go).
+//
+// Each transaction also takes an estimate and a broadcast, and a batch one more call to check its passes.
 //
 // # Why there is one sender
 //
@@ -66,14 +68,10 @@
 // A transaction reserves a fifth more than its gas. Besides batches, at most 64 claims, 64 burns, 64 other changes, 16
 // free passes for passkeys and 16 gifts are under way on a chain.
 //
-// Pending transactions count with their highest cost. A burn also goes first when the node's pool is full, and ends an
-// unsent renewal or move of its pass.
+// All transactions but burns stop while the account still holds a reserve for 100 burns; pending transactions count
+// with their highest cost. A burn also goes first when the node's pool is full, and ends an unsent renewal or move of
+// its pass.
 //
-// A move burns the pass only if the key has the minter role, and if the budget and the money above that reserve cover
+// A move burns the pass only if the key has the minter role, and if the budget and the money above the reserve cover
 // both transactions. Its minting may then use the reserve.
-//
-// Each transaction also takes an estimate and a broadcast, and a batch one more call to check its passes.
-//
-// A database without a nonce, such as one of release 0.5, searches for lost collections with 250 requests instead of
-// 5,000, also after an upgrade.
 package sender

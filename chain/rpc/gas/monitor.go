@@ -8,7 +8,7 @@
 // transfer: getL1Fee on OP Mainnet, Base and Scroll, and ArbGasInfo.getPricesInWei on Arbitrum, where the fee is part
 // of the gas used.
 //
-// The warning clears when the price is 10 % below the limit.
+// The warning about high fees clears when the price is 10 % below the alert threshold.
 package gas
 
 import (

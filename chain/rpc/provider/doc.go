@@ -17,11 +17,16 @@
 //
 // # Failover and retries
 //
-// The watcher fails over after one timeout; after one response that limits the rate (429, -32005), reports an exhausted
-// quota (402) or budget, or refuses the API key (401, or an error that says so); after three responses in a row with
-// invalid data, another chain, or an error instead of the head; after five failed reads in a row from a provider that
-// sends new blocks; after five attempts that contradict its own block hashes or the quorum; after ten block times, and
-// at least 15 s, without a new block; and after two comparisons, 30 s apart, in which it lags 15 s behind another.
+// The watcher fails over after:
+//
+//   - one timeout;
+//   - one response that limits the rate (429, -32005), reports an exhausted quota (402) or budget, or refuses the API
+//     key (401, or an error that says so);
+//   - three responses in a row with invalid data, another chain, or an error instead of the head;
+//   - five failed reads in a row from a provider that sends new blocks;
+//   - five attempts in which a provider contradicts its own block hashes or the quorum;
+//   - ten block times, and at least 15 s, without a new block;
+//   - two comparisons, 30 s apart, in which a provider lags 15 s behind another.
 //
 // A circuit breaker pauses a failed provider for 1 s, doubling up to 30 s, then probes it with one call. An exhausted
 // quota pauses it for 10 minutes. A sole provider is retried within 5 s, or 15 s if its quota is exhausted. Providers

@@ -52,16 +52,17 @@
 //
 // # When the disk fails
 //
-// The reason is "full" when no segment is left to evict. If a read takes over 300 ms, or writes lag, the cache fetches
-// from other nodes and drops late writes ("slow"). If a read fails, it deletes that database ("failing"). A database
-// that cannot be opened, or crashed the process, is deleted at the next start. A corrupt block is fetched again.
+// The cache reports its disk as degraded, with one of three reasons. It is "full" when space is short and no segment is
+// left to evict. It is "slow" if a read takes over 300 ms or writes lag; the cache then fetches from other nodes and
+// drops late writes. It is "failing" if a read fails; the cache then deletes that database. A database that cannot be
+// opened, or crashed the process, is deleted at the next start. A corrupt block is fetched again.
 //
 // # The fallback
 //
-// It covers each viewer's position first, and then the start of the video. An edge starts fetching it once a video has
-// played there for 10 s, one segment at a time and at low priority.
+// The fallback is the smallest rendition of each video being watched, prefetched to disk for an outage of the origins
+// (docs/region-loss.md). It covers each viewer's position first, and then the start of the video. An edge starts
+// fetching it once a video has played there for 10 s, one segment at a time and at low priority.
 //
-// An unused budget accumulates for an hour.
-//
-// If the budget runs out, videos take turns, and the nearest segments come first.
+// The hourly budget, edge.fallback_bytes, accumulates for an hour while it is unused. If it runs out, videos take
+// turns, and the nearest segments come first.
 package cache

@@ -4,9 +4,9 @@
 // Pages wait up to 2 s for prices if a program asks, and 20 ms if a browser does. An on-chain price is used only if there
 // is no price by card and the edge has already read it.
 //
-// The price is the lowest for a permanent pass, or else for an expiring pass, or else for a membership. Only plans that
-// grant access by themselves count, and plans for the whole series take precedence. In schema.org's terms, a series
-// that is sold by card is a Course and a Product, and any other a CreativeWorkSeries.
+// The price shown is the lowest for a permanent pass, or else for an expiring pass, or else for a membership. Only
+// plans that grant access by themselves count, and plans for the whole series take precedence. In schema.org's terms, a
+// series that is sold by card is a Course and a Product, and any other a CreativeWorkSeries.
 package pitch
 
 import (

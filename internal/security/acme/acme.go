@@ -8,8 +8,9 @@
 //
 // # Optional names, and retries
 //
-// A name that has worked is dropped only in the last eighth of the certificate's life. For the first day, these edges
-// retry a missing name at least every 15 minutes.
+// If the authority refuses an optional name, such as a former one, the certificate is issued without it. A name that
+// has worked is dropped only in the last eighth of the certificate's life. For the first day, edges that share the
+// site's name retry a missing name at least every 15 minutes.
 //
 // Retries back off from one minute, tripling up to 6 hours, and wait at least an hour after a rate limit.
 package acme

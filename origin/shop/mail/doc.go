@@ -12,7 +12,7 @@
 //
 // The outbox pauses if the sender is refused (any 5xx to MAIL FROM, "554 5.2.252", "Relay access denied"), at a quota
 // or a rate limit (421, 432, 454, "550 5.4.5"), and without a connection, TLS or the right password. A refused
-// recipient ("550 5.1.1") fails only that email. Three other replies in a row pause the outbox; if the server accepts
-// other emails, that one counts as deferred. Each retry sends the most urgent email and one other, and the first
-// success ends the pause. An intermittent rate limit is logged once an hour.
+// recipient ("550 5.1.1") fails only that email. Three other failures in a row pause the outbox too, but an email that
+// fails while the server accepts others counts as deferred. Each retry sends the most urgent email and one other, and
+// the first success ends the pause. An intermittent rate limit is logged once an hour.
 package mail
