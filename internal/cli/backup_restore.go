@@ -180,7 +180,8 @@ func backupActivateCmd(d Deps, api *kit.API) *cobra.Command {
 		Long: `Make the restored origin on this machine the site. A passive copy then joins the cluster, sends
 transactions, emails and webhooks, follows Stripe and makes backups. It can be running or stopped.
 
-Stop the original first, or customers get every email twice. The command refuses while it answers.`,
+Stop the original first, or customers get every email twice. The command refuses while it answers.
+On a copy that is active already, the command keeps it active if the original comes back.`,
 		Example: "  streamgate backup activate\n  streamgate backup activate --config ./origin/streamgate.yaml",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			c, err := originConfig(cmd.Context(), d, file)

@@ -113,7 +113,7 @@ func (r *role) localContent(ctx context.Context, blobs *kv.DB) (store.Backend, e
 func isEmpty(local store.Backend) error {
 	return local.Scan(nil, nil, func(_, _ []byte) (bool, error) {
 		return false, fault.At("node/origin.isEmpty", fault.Conflict, "origin.content.url",
-			"this origin has videos in its data folder, which it would not find in the bucket: remove the setting, and move them there with 'streamgate migrate'")
+			"this origin has videos in its data folder, which it would not find in the bucket: remove the setting, and move them there with 'streamgate migrate' or a backup (docs/buckets.md)")
 	})
 }
 

@@ -45,6 +45,19 @@ test('an invitation can be copied without a wallet and survives a reload, and th
   for (const name of ['API keys', 'Webhooks']) await studio.heading(name).waitFor();
 });
 
+test('a webhook that is switched off can be switched on again', async () => {
+  const { id } = await studio.api('POST', '/v1/webhooks', { url: 'http://127.0.0.1:9/hooks', types: ['order.paid'] });
+  await studio.api('PATCH', `/v1/webhooks/${id}`, { enabled: false });
+
+  await studio.goTo('Regions');
+  await studio.goTo('People');
+  await studio.press('Switch on again');
+  await page.getByText('Switched off.').waitFor({ state: 'detached' });
+
+  assert.equal((await studio.api('GET', `/v1/webhooks/${id}`)).enabled, true);
+  await studio.api('DELETE', `/v1/webhooks/${id}`);
+});
+
 test('the account menu closes, and Regions says that the demo cannot add any', async () => {
   const signOut = page.getByRole('button', { name: 'Sign out' });
   for (const close of [() => page.keyboard.press('Escape'), () => studio.goTo('Regions')]) {

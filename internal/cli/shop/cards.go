@@ -201,7 +201,7 @@ func (f *cardSaleFlags) addTo(cmd *cobra.Command) {
 	cmd.Flags().BoolVar(&f.card, "card", false, "take payments by card; see 'streamgate cards'")
 	cmd.Flags().StringVar(&f.every, "every", "", "with --card: sell a membership that is paid every `PERIOD`, month or year")
 	cmd.Flags().BoolVar(&f.tax, "tax", false, "with --card: let Stripe Tax work out the tax that the price includes")
-	cmd.Flags().BoolVar(&f.noResale, "no-resale", false, "with --card: keep the pass on passkeys, which cannot transfer it")
+	cmd.Flags().BoolVar(&f.noResale, "no-resale", false, "with --card: keep the pass in email accounts and on passkeys, which cannot transfer it")
 	cmd.Flags().BoolVar(&f.promotionCodes, "promotion-codes", false, "with --card: accept the promotion codes of the Stripe account")
 	cmd.Flags().BoolVar(&f.taxOnTop, "tax-on-top", false, "with --card: let Stripe Tax add the tax to the price")
 	cmd.Flags().BoolVar(&f.passCodes, "pass-codes", false,

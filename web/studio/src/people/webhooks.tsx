@@ -106,6 +106,7 @@ function Row({ hook: h, creator, may, reload, rotated }: { hook: Hook; creator: 
   const act = useAct();
   const post = (to: string): void => void act.run(() => call('POST', to, {})).then(sent.reload);
   const rotate = (): void => void act.run(async () => rotated(await call<Hook>('POST', `${path}:rotateSecret`, {}))).then(reload);
+  const switchOn = (): void => void act.run(() => call('PATCH', path, { enabled: true })).then(reload);
   const [test, setTest] = useState<Delivery>(); // is not in the log
   const all = [...(test ? [test] : []), ...(sent.data?.deliveries ?? [])];
   return (
@@ -115,6 +116,11 @@ function Row({ hook: h, creator, may, reload, rotated }: { hook: Hook; creator: 
         <p>{about(h)}</p>
         {creator}
         {!h.enabled && <p class="stop">{t('Switched off.')} {h.reason}</p>}
+        {may && !h.enabled && (
+          <button type="button" class="plain flush" disabled={act.busy} onClick={switchOn}>
+            {t('Switch on again')}
+          </button>
+        )}
         {h.previous_secret_expires_at && <p class="note">{t('The previous secret expires {when}.', { when: relative(h.previous_secret_expires_at) })}</p>}
         {may && <ConfirmButton class="plain flush" label={t('Replace secret')} question={t('Replace the secret? The current one keeps working for a day.')} yes={t('Replace secret')} does={rotate} />}
       </div>
