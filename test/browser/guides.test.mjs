@@ -94,7 +94,8 @@ test('selling.md: a pass is sold, its money collected, and the pass taken back',
   await guide.press(page, 'Holders');
   await reads('From a sale');
 
-  await studio.goTo(guide.says('Passes'));
+  await guide.press(page, 'More');
+  await guide.press(page.getByRole('navigation', { name: 'Studio' }), 'Passes');
   await page.getByRole('link', { name: 'Workshop Month', exact: true }).click();
   await guide.press(page, 'Take back');
   await guide.press(page, 'Take it back');
@@ -104,7 +105,8 @@ test('selling.md: a pass is sold, its money collected, and the pass taken back',
 
 test('claim-links.md: a link opens the video on a phone, a list gets links, and an order is cancelled', async () => {
   const guide = new Guide('claim-links.md');
-  await studio.goTo(guide.says('Passes'));
+  await guide.press(page, 'More');
+  await guide.press(page.getByRole('navigation', { name: 'Studio' }), 'Passes');
   await page.getByRole('link', { name: 'Workshop Month', exact: true }).click();
   await guide.press(page, 'Claim links');
   await guide.field(page, 'Email address or order number').fill('ada@example.org');

@@ -1,0 +1,1 @@
+export{t as PassList}from"./list-eM2EE0tX.js";
