@@ -22,9 +22,6 @@ export const gateOf = (demo) => command(demo, ['gate', 'show', demo.video, '--js
 /** Replaces the gate of the demo's video. */
 export const setGate = (demo, gate) => command(demo, ['gate', 'set', demo.video, '-'], gate);
 
-/** Lists the demo's video on the home page, or removes it. */
-export const setListed = (demo, listed) => command(demo, ['video', 'set', demo.video, `--listed=${listed}`]);
-
 /** The wallets that viewers have linked to their accounts at other sites. */
 export const linkedWallets = (demo) => JSON.parse(command(demo, ['viewer', 'list', '--json'])).links;
 

@@ -102,18 +102,18 @@ func TestVerifierCachesOnlyValidReceipts(t *testing.T) {
 	changed := good
 	changed.BlockNumber++
 	for range 2 {
-		if err := v.Verify(good); err != nil {
+		if _, err := v.Signer(good); err != nil {
 			t.Error(err)
 		}
-		if err := v.Verify(changed); fault.KindOf(err) != fault.Corrupt {
+		if _, err := v.Signer(changed); fault.KindOf(err) != fault.Corrupt {
 			t.Errorf("a changed receipt: %v", err)
 		}
-		if err := v.Verify(signed(t, other)); fault.KindOf(err) != fault.Corrupt {
+		if _, err := v.Signer(signed(t, other)); fault.KindOf(err) != fault.Corrupt {
 			t.Errorf("of another cluster: %v", err)
 		}
 	}
 	pool = other.Pool()
-	if err := v.Verify(good); fault.KindOf(err) != fault.Corrupt {
+	if _, err := v.Signer(good); fault.KindOf(err) != fault.Corrupt {
 		t.Errorf("its CA is not trusted any longer: %v", err)
 	}
 }
@@ -121,7 +121,7 @@ func TestVerifierCachesOnlyValidReceipts(t *testing.T) {
 func TestKnownCertificateSignsNothingOutsideItsValidity(t *testing.T) {
 	c := certs(t, "edge-1")
 	v := receipt.NewVerifier(c.Pool)
-	if err := v.Verify(signed(t, c)); err != nil {
+	if _, err := v.Signer(signed(t, c)); err != nil {
 		t.Fatal(err)
 	}
 
@@ -134,7 +134,7 @@ func TestKnownCertificateSignsNothingOutsideItsValidity(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if err := v.Verify(r); fault.FieldOf(err) != "/certificate" {
+		if _, err := v.Signer(r); fault.FieldOf(err) != "/certificate" {
 			t.Errorf("%+d years: %v", years, err)
 		}
 	}

@@ -41,12 +41,6 @@ func NewVerifier(pool func() *x509.CertPool) *Verifier {
 	return &Verifier{pool, good, signers}
 }
 
-// Verify is the function Verify with a cache.
-func (v *Verifier) Verify(r model.Receipt) error {
-	_, err := v.Signer(r)
-	return err
-}
-
 // Signer verifies a receipt and returns the certificate of the node that signed it.
 func (v *Verifier) Signer(r model.Receipt) (*x509.Certificate, error) {
 	b, err := json.Marshal(r)
