@@ -947,7 +947,7 @@ tasks:
     about: follow the creators' guides in browsers, and renew their pictures in docs/images
     needs: [setup, setup-web, build]
     run: |
-      SCREENSHOTS=$PWD/docs/images test/browser/run.sh guides.test.mjs trailer.test.mjs
+      SCREENSHOTS=$PWD/docs/images test/browser/run.sh {guides,trailer,storefront,accessibility}.test.mjs
       SCREENSHOTS=$PWD/docs/images test/release/course/run.sh
 
   - name: profile

@@ -4,7 +4,7 @@ import { afterEach, test } from 'node:test';
 import { assertAccessible, assertNoSidewaysScrolling } from './accessible.mjs';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
-import { artifact, compose, snapshot } from './screenshots.mjs';
+import { artifact, compose, picture, snapshot } from './screenshots.mjs';
 import { WatchPage } from './watchpage.mjs';
 
 const demo = runningDemo();
@@ -138,7 +138,7 @@ for (const scheme of ['dark', 'light']) {
         { file: playing, caption: 'alice holds the pass' },
         { file: revoked, caption: 'alice sent the pass to bob' },
       ],
-      await artifact(`${scheme}-watch.png`),
+      await (scheme === 'dark' ? picture('watch.png') : artifact('light-watch.png')),
     );
   });
 }

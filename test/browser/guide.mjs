@@ -1,8 +1,7 @@
 // A guide of the manual, as a test follows it: by the labels in its numbered steps, taking its pictures on the way.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { artifact } from './screenshots.mjs';
+import { picture } from './screenshots.mjs';
 
 /** The labels of the studio and the viewers' pages are in italics, unlike bold text. */
 const label = /(?<!\*)\*([^*]+)\*(?!\*)/g;
@@ -40,11 +39,11 @@ export class Guide {
     return page.getByText(this.says(text), { exact: true }).filter({ visible: true }).first().waitFor();
   }
 
-  /** Returns where a picture of the guide goes: into the folder SCREENSHOTS, or else into test/artifacts. */
+  /** Returns where a picture of the guide goes. */
   async pathOf(name) {
     assert.ok(this.pictures.has(name), `${this.file} does not show ${name}.png`);
     this.left.delete(name);
-    return process.env.SCREENSHOTS ? join(process.env.SCREENSHOTS, `${name}.png`) : artifact(`guide-${name}.png`);
+    return picture(`${name}.png`);
   }
 
   /** Photographs the top of a page. */

@@ -10,7 +10,7 @@ import { pageOf, startSite } from './customersite.mjs';
 import { runningDemo } from './demo.mjs';
 import { startEncoder } from './encoder.mjs';
 import { Guide } from './guide.mjs';
-import { compose } from './screenshots.mjs';
+import { compose, picture } from './screenshots.mjs';
 import { eventually } from './shop.mjs';
 import { makeFilm, StudioPage } from './studiopage.mjs';
 import { loop } from './watchpage.mjs';
@@ -57,9 +57,18 @@ async function encoderAddress(guide) {
   return `${server}/${key}`;
 }
 
+test('studio.md: the page of a video has its preview and its link', async () => {
+  await studio.signIn();
+  await page.locator(`a[href*="${demo.video}"]`).first().click();
+  assert.ok((await shareLink()).endsWith(demo.video));
+
+  await page.locator('.try img').evaluate((poster) => poster.decode());
+  await page.screenshot({ path: await picture('studio.jpg'), animations: 'disabled' });
+});
+
 test('selling.md: a pass is sold, its money collected, and the pass taken back', async () => {
   const guide = new Guide('selling.md');
-  await studio.signIn();
+  await studio.goTo('Videos');
   await studio.upload(film, guide.says('Choose a file'));
   await guide.press(page, 'Holders of a new pass');
   await guide.field(page, 'What is it called?').fill('Workshop Month');

@@ -12,6 +12,11 @@ export async function artifact(name) {
   return join(folder, name);
 }
 
+/** The path for a picture of the manual: in the folder SCREENSHOTS, or else among the artifacts. */
+export async function picture(name) {
+  return process.env.SCREENSHOTS ? join(process.env.SCREENSHOTS, name) : artifact(`guide-${name}`);
+}
+
 /** Runs in the page: waits until a change of its size or colour scheme has been drawn. */
 async function drawn() {
   await document.fonts.ready;
