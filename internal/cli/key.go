@@ -32,8 +32,9 @@ func keyCmd(d Deps, api *kit.API) *cobra.Command {
 		kit.ListCmd(api, &cobra.Command{Use: "list", Short: "List the keys, with their last use", Args: cobra.NoArgs, Example: "  streamgate key list"},
 			"/v1/keys", "keys", "id", "name", "scopes", "test", "expires_at", "last_used_at", "created_by", "restricted"),
 		removeMakerCmd(d, api, &cobra.Command{Use: "end KEY", Short: "Revoke a key: it stops working immediately",
-			Long: `Revoke a key. Its invitations, links, node codes, previews and viewer sessions end. Keys and
-webhooks that it created keep working unless you pass --cascade, as you should for a stolen key.`,
+			Long: `Revoke a key. Its unused claim links, upload links, invitations, node codes, previews and viewer
+sessions end. Keys and webhooks that it created keep working unless you pass --cascade, as you
+should for a stolen key.`,
 			Example: "  streamgate key end c2vk5n7qtu   # an id that 'streamgate key list' shows\n  streamgate key end c2vk5n7qtu --cascade"}, "key"))
 	return parent
 }
