@@ -18,7 +18,9 @@ func message(err error) string {
 	text := err.Error()
 	var f *fault.Error
 	for rest := err; errors.As(rest, &f); rest = f.Err {
-		text = strings.Replace(text, f.Op+": ", "", 1)
+		if f.Op != "" {
+			text = strings.Replace(text, f.Op+": ", "", 1)
+		}
 	}
 	if field := fault.FieldOf(err); !strings.Contains(text, field) {
 		text = field + ": " + text

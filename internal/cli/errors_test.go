@@ -24,6 +24,7 @@ func TestMessagesLeaveOutFunctionNames(t *testing.T) {
 		"no answer":         fault.Wrap("a", fault.Wrap("b.C", inner)),
 		"line 3: no answer": fmt.Errorf("line 3: %w", inner),
 		"x: no answer":      kit.Usagef("x: %w", inner),
+		"host: refused":     fault.Wrap("a", fault.New("", fault.Invalid, "host: refused")),
 		"plain":             fmt.Errorf("plain"),
 	} {
 		if got := message(err); got != want {

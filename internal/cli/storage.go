@@ -10,7 +10,6 @@ import (
 
 	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/conf"
-	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )
 
@@ -232,7 +231,7 @@ must be stopped. docs/runbooks/older-database.md has the steps.`,
 				"Until then, you can go back to a newer database.\n"
 			s, err := d.Storage.Status(ctx, c)
 			if err != nil {
-				return result, ended + "It could not be counted: " + fault.Detail(err), nil
+				return result, ended + "To see how much that is, run 'streamgate storage status'. Without PostgreSQL, stop the origin first.", nil
 			}
 			result.Bucket, result.Folder = s.Bucket, s.Folder
 			return result, ended + strings.Join(s.survey(), "\n"), nil

@@ -31,12 +31,21 @@ func checkContact(ctx context.Context, c conf.Config) []cli.Finding {
 		return found
 	}
 
-	union := func(a, b []string) []string { return slices.Compact(slices.Sorted(slices.Values(slices.Concat(a, b)))) }
-	c.Cluster.Origins = union(c.Cluster.Origins, learnt.OriginsAndStandbys())
-	c.Cluster.Seeds = union(c.Cluster.Seeds, learnt.Seeds())
 	if slices.Contains(learnt.Seeds(), c.Cluster.Advertised(c.Cluster.GossipAddr)) {
 		c.Cluster.Bootstrap = true // the others join this node, so it needs no seed
 	}
+
+	// An origin that has moved leaves its old address in the configuration, which needs no change.
+	current := c
+	current.Cluster.Origins, current.Cluster.Seeds = learnt.OriginsAndStandbys(), learnt.Seeds()
+	found = tryContact(ctx, current)
+	if len(found) > 0 && !slices.ContainsFunc(found, func(f cli.Finding) bool { return !f.OK || f.Warning }) {
+		return found
+	}
+
+	union := func(a, b []string) []string { return slices.Compact(slices.Sorted(slices.Values(slices.Concat(a, b)))) }
+	c.Cluster.Origins = union(c.Cluster.Origins, learnt.OriginsAndStandbys())
+	c.Cluster.Seeds = union(c.Cluster.Seeds, learnt.Seeds())
 	return tryContact(ctx, c)
 }
 

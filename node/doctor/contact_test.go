@@ -5,6 +5,7 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"encoding/pem"
+	"fmt"
 	"io"
 	"log"
 	"net"
@@ -16,6 +17,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/streamgate/streamgate/cluster/admission"
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
@@ -87,6 +89,21 @@ func TestOriginsSeedsAndZoneAreCheckedForEveryRole(t *testing.T) {
 			t.Errorf("%s: %+v, want %s", name, got, tc.want)
 		}
 	}
+
+	t.Run("the origin has moved", func(t *testing.T) {
+		c := conf.Default()
+		c.Roles, c.Node.DataDir = []model.Role{model.EdgeRole}, t.TempDir()
+		c.Cluster.Origins, c.Cluster.Seeds = []string{dead}, []string{dead}
+		c.Cluster.TLS = conf.TLS(must(ca.Node("node-1", c.Roles)))
+		learnt := fmt.Sprintf(`{"origins": [%q], "seeds": [%q]}`, older, seed)
+		if err := os.WriteFile(admission.MemoryIn(c.Node.DataDir), []byte(learnt), 0o600); err != nil {
+			t.Fatal(err)
+		}
+
+		if got := checkContact(t.Context(), c); !slices.Equal(marks(got), []string{"ok origin", "ok seed"}) {
+			t.Errorf("%+v, want no warning about the old address", got)
+		}
+	})
 }
 
 func TestCertificateFromTheFutureBlamesTheClock(t *testing.T) {

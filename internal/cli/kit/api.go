@@ -69,18 +69,22 @@ func (a *API) With(do func(*client.Client) error) error {
 		return fault.New("internal/cli/kit.With", fault.Unauthorized, "missing or wrong API token: set --token-file or STREAMGATE_TOKEN to a valid one")
 	}
 	if _, unreachable := errors.AsType[*client.UnreachableError](err); unreachable && a.Server == "" {
-		a.warnOfInvalidService()
+		a.explainDefaultServer()
 	}
 	return err
 }
 
-// warnOfInvalidService explains why a call went to the default server instead of this machine's origin.
-func (a *API) warnOfInvalidService() {
+// explainDefaultServer says why a call went to the default server instead of this machine's origin.
+func (a *API) explainDefaultServer() {
 	if _, err := textfile.ReadFile(a.System); err != nil {
 		return
 	}
-	if _, err := conf.Load(a.System, nil, nil); err != nil {
+
+	switch c, err := conf.Load(a.System, nil, nil); {
+	case err != nil:
 		fmt.Fprintf(a.Err, "Warning: %s is invalid, so the service may be down. Run 'streamgate doctor'.\n", a.System)
+	case !c.Has(model.OriginRole):
+		fmt.Fprintln(a.Err, "This machine's node is not an origin. Run this command on the origin, or check this node with 'streamgate doctor'.")
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/streamgate/streamgate/internal/conf"
@@ -61,5 +62,33 @@ func TestCommandsFindTheOriginOfThisMachine(t *testing.T) {
 	defer cl.CloseIdle()
 	if err := cl.Call(t.Context(), "GET", "/v1/nodes", nil, nil); err != nil {
 		t.Error(err)
+	}
+}
+
+func TestCommandsOnAnEdgeSayWhereToRunThem(t *testing.T) {
+	c := conf.Default()
+	c.Node.Name, c.Roles = "edge-1", []model.Role{model.EdgeRole}
+	c.Cluster.Bootstrap, c.Cluster.GossipKey, c.Cluster.Secret = true, "x", "x"
+	c.Cluster.TLS, c.Edge.TLS = conf.TLS{Cert: "x", Key: "x", CA: "x"}, conf.KeyPair{Cert: "x", Key: "x"}
+	c.Edge.PublicURL = "https://edge.invalid"
+	c.Edge.Domains, c.Cluster.Origins = []string{"edge.invalid"}, []string{"origin.invalid:7948"}
+	if err := c.Validate(); err != nil {
+		t.Fatal(err)
+	}
+
+	b, err := conf.WriteChanged(c)
+	if err != nil {
+		t.Fatal(err)
+	}
+	system := filepath.Join(t.TempDir(), "streamgate.yaml")
+	if err := os.WriteFile(system, b, 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	var errs strings.Builder
+	(&API{System: system, Err: &errs}).explainDefaultServer()
+
+	if !strings.Contains(errs.String(), "is not an origin") {
+		t.Errorf("it says %q", errs.String())
 	}
 }

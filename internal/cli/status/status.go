@@ -36,7 +36,7 @@ the origin does not answer.`,
 		var report check.Report
 		if err := api.Call(cmd.Context(), "GET", "/v1/checks", nil, &report); err != nil {
 			if _, isDown := errors.AsType[*client.UnreachableError](err); isDown {
-				fmt.Fprintln(api.Err, "The origin does not answer. On its machine, 'streamgate doctor' looks for the cause.")
+				fmt.Fprintln(api.Err, "No origin answers at this address. On the origin's machine, 'streamgate doctor' looks for the cause.")
 			}
 			return err
 		}

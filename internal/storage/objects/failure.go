@@ -128,6 +128,8 @@ func (b *bucket) explain(err error) error {
 		return fault.New("", fault.Unauthorized, "%s rejects the credentials from %s: check the access key and its secret, and that they have not expired (%s)", b, b.signer, e.Code)
 	case minio.AccessDenied, "AllAccessDisabled":
 		return fault.New("", fault.Forbidden, "%s: access denied: the key must be allowed to list the bucket and to read, write and delete objects (%s)", b, e.Message)
+	case "AuthorizationHeaderMalformed":
+		return fault.New("", fault.Invalid, "%s: check the region, which is region=NAME in the bucket's URL (%s)", b, e.Message)
 	case "RequestTimeTooSkewed":
 		return fault.New("", fault.Invalid, "%s: this machine's clock differs from the server's: %s", b, e.Message)
 	case "XAmzContentSHA256Mismatch", "BadDigest", "InvalidDigest":

@@ -169,8 +169,8 @@ func (s Rules) CheckRoles() (out []paystatus.Warning) {
 	if r.Key.Collections > 0 {
 		out = append(out, paystatus.Warning{Code: paystatus.RolesMissing, Urgent: true,
 			Says: fmt.Sprintf("the paying key %s lacks roles in %s: the steps that need them fail", s.Account, r.Key),
-			Fix: fmt.Sprintf("run streamgate contract add-key %s with the earlier key or the second admin "+
-				"(docs/runbooks/change-paying-key.md)", s.Account)})
+			Fix: fmt.Sprintf("if its roles were revoked because it was stolen, replace the key. Otherwise run "+
+				"streamgate contract add-key %s with the earlier key or the second admin (docs/runbooks/change-paying-key.md)", s.Account)})
 	}
 	if r.Profile.Collections > 0 {
 		out = append(out, paystatus.Warning{Code: paystatus.ProfileChanged, Urgent: true,
