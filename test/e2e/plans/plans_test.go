@@ -173,8 +173,8 @@ func (s *site) checkBuyPage(ctx context.Context, v model.Video, plans []model.Of
 
 func (p *pass) isManaged() bool { return p != nil && p.managed }
 
-// samePlan ignores the count, which an edge caches with each video for some minutes.
+// samePlan ignores the counts, which an edge caches with each video for some minutes.
 func samePlan(a, b model.OfferPlan) bool {
-	a.VideoCount = b.VideoCount
+	a.VideoCount, a.MoreVideos = b.VideoCount, b.MoreVideos
 	return a == b
 }
