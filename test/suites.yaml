@@ -208,7 +208,8 @@ suites:
     about: install the last commit with `go install`, and run its demo in an empty directory
     tier: test-all
     needs: [setup]
-    machine: idle
+    machine: shared
+    all_cores: true
     run: go test -vet=off -timeout 20m -count=1 -v ./test/release/install
 
   - name: check-builds
@@ -246,7 +247,7 @@ suites:
     about: 1,000 claim links through a refused sender and throttling, and others through kill -9
     tier: test-all
     needs: [setup, build]
-    machine: idle
+    machine: shared
     once: true
     run: go test -vet=off -count=1 -timeout 15m -v ./test/faults/mail
 
@@ -263,7 +264,7 @@ suites:
     about: one random sequence of API calls and restarts, compared with a model; SEED=n for another
     tier: test
     needs: [setup, build]
-    machine: idle
+    machine: shared
     once: true
     run: go test -vet=off -count=1 -v ./test/faults/apimodel ${SEED:+-seed $SEED}
 
@@ -284,7 +285,28 @@ suites:
     once: true
     run: proto/check.sh
 
-  # The rest of test-all.
+  # The rest of test-all. The first two mostly wait for blocks, so they run beside the browsers.
+
+  - name: test-cards
+    about: sales by card amid all that an owner can do at Stripe, lost and forged events, a failing Stripe, kill -9 and restores; a year of 100 members; Stripe's schema; N=2, SEED, RUN
+    tier: test-all
+    needs: [setup, setup-contracts, build]
+    machine: shared
+    once: true
+    run: |
+      mock=github.com/stripe/stripe-mock@v0.203.0
+      GOBIN=$PWD/test/artifacts/bin GOFLAGS=-trimpath go -C / install $mock
+      go test -vet=off -count=1 ./origin/shop -v -run "Test.*$RUN"
+      go test -vet=off -count=1 -parallel 4 -timeout 60m ./test/faults/payments -v -run "TestCards.*$RUN" -seed ${SEED:-1} -runs ${N:-2} \
+        -stripe-mock "$PWD/test/artifacts/bin/stripe-mock" -stripe-spec "$(go env GOMODCACHE)/$mock/embedded/openapi/spec3.json"
+
+  - name: test-payments
+    about: passes on a chain with blocks, fees and faulty providers; then N=3 random runs of 200 requests, starting with SEED; RUN=Gap
+    tier: test-all
+    needs: [setup, setup-contracts, build]
+    machine: shared
+    once: true
+    run: go test -vet=off -count=1 -parallel 4 -timeout 60m ./test/faults/payments -v -run "$RUN" -skip TestCards -seed ${SEED:-1} -runs ${N:-3}
 
   - name: test-browser-untimed
     about: the files of test-browser that judge no times
@@ -364,26 +386,12 @@ suites:
     once: true
     run: N=${N:-600} SEED=${SEED:-$RANDOM} go test -vet=off -count=1 -timeout 30m ./test/e2e/plans -v
 
-  - name: test-cards
-    about: sales by card amid all that an owner can do at Stripe, lost and forged events, a failing Stripe, kill -9 and restores; a year of 100 members; Stripe's schema; N=2, SEED, RUN
+  - name: test-payments-timed
+    about: the scenario of test-payments that judges a time
     tier: test-all
     needs: [setup, setup-contracts, build]
     machine: idle
-    once: true
-    run: |
-      mock=github.com/stripe/stripe-mock@v0.203.0
-      GOBIN=$PWD/test/artifacts/bin GOFLAGS=-trimpath go -C / install $mock
-      go test -vet=off -count=1 ./origin/shop -v -run "Test.*$RUN"
-      go test -vet=off -count=1 -parallel 4 -timeout 60m ./test/faults/payments -v -run "TestCards.*$RUN" -seed ${SEED:-1} -runs ${N:-2} \
-        -stripe-mock "$PWD/test/artifacts/bin/stripe-mock" -stripe-spec "$(go env GOMODCACHE)/$mock/embedded/openapi/spec3.json"
-
-  - name: test-payments
-    about: passes on a chain with blocks, fees and faulty providers; then N=3 random runs of 200 requests, starting with SEED; RUN=Gap
-    tier: test-all
-    needs: [setup, setup-contracts, build]
-    machine: idle
-    once: true
-    run: go test -vet=off -count=1 -parallel 4 -timeout 60m ./test/faults/payments -v -run "$RUN" -skip TestCards -seed ${SEED:-1} -runs ${N:-3}
+    run: go test -vet=off -count=1 ./test/faults/payments -v -run TestNewWorkIsSentWithoutWaitingForABlock
 
   - name: test-browsers
     about: the main paths in Firefox, WebKit and Chromium, with their own autoplay rules; ENGINES=webkit
@@ -460,7 +468,8 @@ suites:
     about: the most telling recordings; a minute
     tier: test-all
     needs: [setup]
-    machine: idle
+    machine: shared
+    all_cores: true
     once: true
     run: go run ./test/media/files -short
 
@@ -468,14 +477,14 @@ suites:
     about: a cluster behind nginx, Caddy and HAProxy, configured as in docs/proxies.md
     tier: test-all
     needs: [setup-proxies, build]
-    machine: idle
+    machine: shared
     run: go test -vet=off -parallel 8 -count=1 -v ./test/interop/proxy
 
   - name: test-cdn
     about: play a gated video through nginx as a CDN
     tier: test-all
     needs: [setup-proxies, build]
-    machine: idle
+    machine: shared
     run: go test -vet=off -parallel 8 -count=1 -v ./test/interop/cdn
 
   - name: test-captions
@@ -495,7 +504,7 @@ suites:
   - name: test-tus
     about: test the upload server with tus-js-client
     tier: test-all
-    machine: idle
+    machine: shared
     run: test/interop/tus/run.sh
 
   - name: test-client
