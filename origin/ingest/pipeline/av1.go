@@ -27,7 +27,7 @@ func (p *Pipeline) PlanAV1(ctx context.Context, v model.Video) (model.Plan, erro
 	if err == nil {
 		_, err = os.Stat(path)
 	}
-	if v.Plan == nil || errors.Is(err, fs.ErrNotExist) || err != nil && fault.KindOf(err) == fault.NotFound {
+	if v.Plan == nil || errors.Is(err, fs.ErrNotExist) || errors.Is(err, errLostUpload) {
 		return model.Plan{}, fault.New(op, fault.Unsupported, model.AV1NeedsUpload)
 	}
 	if err != nil {

@@ -125,12 +125,14 @@ func (p *Pipeline) source(ctx context.Context, v model.Video) (string, error) {
 	return u.Path, err
 }
 
+var errLostUpload = fault.New("origin/ingest/pipeline", fault.Invalid, "the server has lost all or a part of the file: upload it again")
+
 // completeUpload fails for good if bytes are missing, as in a promoted replica of the bucket. A file without its end
 // could otherwise become a shorter video.
 func (p *Pipeline) completeUpload(ctx context.Context, v model.Video) (upload.Info, error) {
 	u, err := p.Uploads.Await(ctx, v.Upload)
 	if fault.KindOf(err) == fault.NotFound || u.Offset < u.Size {
-		return upload.Info{}, fault.New("origin/ingest/pipeline", fault.Invalid, "the server has lost all or a part of the file: upload it again")
+		return upload.Info{}, errLostUpload
 	}
 	return u, err
 }

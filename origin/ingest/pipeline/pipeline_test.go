@@ -87,6 +87,12 @@ func (k keys) Have(context.Context, model.VideoID, int) (bool, error) { return k
 type uploads struct{ *origin }
 
 func (u uploads) Await(_ context.Context, id string) (upload.Info, error) {
+	switch id {
+	case "lost":
+		return upload.Info{}, fault.New("test", fault.NotFound, "no such upload")
+	case "cut":
+		return upload.Info{Path: "/uploads/cut", Offset: 1, Size: 2}, nil
+	}
 	return upload.Info{Path: "/uploads/" + id}, nil
 }
 func (u uploads) Remove(_ context.Context, id string) error {
@@ -177,6 +183,16 @@ func TestSourceWithoutAPictureShowsTheTitle(t *testing.T) {
 	src, err := build(t, &origin{}).Probe(t.Context(), model.Video{Title: "A song", Upload: "u"})
 	if err != nil || src.Card.Title != "A song" {
 		t.Errorf("%+v, %v", src, err)
+	}
+}
+
+// The video itself plays, so the creator must not read that the server has lost it.
+func TestAV1WithoutTheWholeUploadAsksForAReplacement(t *testing.T) {
+	for _, id := range []string{"lost", "cut", "without-a-file"} {
+		_, err := build(t, &origin{}).PlanAV1(t.Context(), model.Video{Upload: id, Plan: &model.Plan{}})
+		if fault.KindOf(err) != fault.Unsupported || fault.Public(err) != model.AV1NeedsUpload {
+			t.Errorf("%s: %v", id, err)
+		}
 	}
 }
 
