@@ -2,6 +2,9 @@ module github.com/streamgate/streamgate
 
 go 1.26.8
 
+// Suites keep whole root file systems there, which ./... must not search.
+ignore ./test/artifacts
+
 require (
 	connectrpc.com/connect v1.21.1
 	connectrpc.com/grpchealth v1.5.0
