@@ -66,6 +66,10 @@ groups:
     about: all tests of the pages in Chromium; PICTURES=yes saves screenshots in test/artifacts
     includes: [test-browser-untimed, test-browser-timed]
 
+  - name: test-integration
+    about: end-to-end tests with one process per node
+    includes: [test-integration-untimed, test-integration-timed]
+
   - name: test-live
     about: "live shows: encoders, players, faults and the recording"
     includes: [test-live-cluster, test-live-players]
@@ -165,7 +169,7 @@ suites:
   - name: test-main
     about: "the main job end to end: upload, play, revoke, restore, fail over"
     tier: test
-    part_of: test-integration
+    part_of: test-all
     needs: [setup, build]
     machine: shared
     run: go test -vet=off -json -short -timeout 10m -count=1 ./test/e2e ./test/e2e/live
@@ -333,13 +337,21 @@ suites:
     each: test/browser/list.sh quick
     run: *browser-file
 
-  - name: test-integration
-    about: end-to-end tests with one process per node
+  - name: test-integration-untimed
+    about: the packages of test-integration that judge no times
+    tier: test-all
+    needs: [setup, build]
+    machine: shared
+    each: test/e2e/list.sh untimed
+    run: &e2e-package go test -vet=off -json -timeout 20m -count=1 ./$EACH
+
+  - name: test-integration-timed
+    about: the packages of test-integration that judge times
     tier: test-all
     needs: [setup, build]
     machine: idle
-    each: find test/e2e -name '*_test.go' -printf '%h\n' | sort -u
-    run: go test -vet=off -json -timeout 20m -count=1 ./$EACH
+    each: test/e2e/list.sh timed
+    run: *e2e-package
 
   - name: test-live-cluster
     about: the shows of test-integration and test-browser
@@ -409,7 +421,8 @@ suites:
   - name: test-course
     about: "follow docs/course.md: cards, email accounts, USDC and a leak, with viewers in Firefox; 4 minutes"
     tier: test-all
-    needs: [setup, setup-web, build]
+    needs: [setup, setup-web, setup-engines, build]
+    machine: shared
     run: test/release/course/run.sh
 
   - name: test-chaos
@@ -497,7 +510,7 @@ suites:
   - name: test-sso
     about: the team signs in through npm's oidc-provider, in Chromium and Firefox; ENGINES=chromium
     tier: test-all
-    needs: [setup, setup-web, build]
+    needs: [setup, setup-web, setup-engines, build]
     machine: shared
     run: test/browser/sso/run.sh
 
@@ -917,6 +930,10 @@ tasks:
   - name: setup-browser
     about: install Playwright and axe
     run: test/browser/install.sh
+
+  - name: setup-engines
+    about: install Firefox, WebKit and their drivers
+    run: cd test/browser/engines && source install.sh
 
   - name: setup-contracts
     about: install solc, forge and anvil

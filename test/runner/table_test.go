@@ -58,6 +58,25 @@ func TestEachBrowserFileRunsOnce(t *testing.T) {
 	}
 }
 
+func TestEachEndToEndPackageRunsOnce(t *testing.T) {
+	var ran []string
+	for _, name := range stepsOf(t, ourTable(t), "test-all") {
+		if suite, folder, _ := strings.Cut(name, " "); strings.HasPrefix(suite, "test-integration-") {
+			ran = append(ran, folder)
+		}
+	}
+	slices.Sort(ran)
+
+	files, err := filepath.Glob("test/e2e/*/*_test.go")
+	folders := []string{"test/e2e"}
+	for _, file := range files {
+		folders = append(folders, filepath.Dir(file))
+	}
+	if folders = slices.Compact(folders); err != nil || !slices.Equal(ran, folders) {
+		t.Errorf("test-all runs %v, want %v (%v)", ran, folders, err)
+	}
+}
+
 func TestCIChecksThePagesBeforeABuildRenewsThem(t *testing.T) {
 	steps := stepsOf(t, ourTable(t), "ci")
 	check := slices.Index(steps, "check-pages")
