@@ -586,17 +586,22 @@ suites:
     tier: test-release
     run: test/release/deploy/run.sh $RUN
 
+  # Its scenarios mostly wait. Their only time limit is the two minutes in which a failing check must show.
   - name: test-setup
     about: a site on a fresh server, from its setup to sales, faults and a second region; RUN=guide, PGO=off or REUSE=yes
     tier: test-release
-    needs: *browser
-    run: test/release/setup/run.sh $RUN
+    needs: &server [setup, setup-web, setup-browser, setup-engines, build, build-server]
+    machine: shared
+    each: echo ${RUN:-$(basename --suffix .test.mjs test/release/setup/*.test.mjs)}
+    run: test/release/setup/run.sh $EACH
 
   - name: test-accidents-server
     about: a site on one server through a year without power, wrong clocks, restores, a twin and new addresses; RUN=year, twin or moved; PGO=off
     tier: test-release
-    needs: *browser
-    run: test/release/setup/run.sh ${RUN:-year twin moved}
+    needs: *server
+    machine: shared
+    each: echo ${RUN:-year twin moved}
+    run: test/release/setup/run.sh $EACH
 
   - name: test-rollouts
     about: good and bad releases by canary and blue-green, under browsers and ffmpeg; needs an idle machine; RUN=Bad
@@ -846,7 +851,7 @@ benchmarks:
 
   - name: bench-setup
     about: peak memory of a site on one server that transcodes 1080p while 50 viewers watch; 8 minutes; PGO=off or REUSE=yes
-    needs: *browser
+    needs: *server
     run: |
       test/bench/transcode/footage.sh test/artifacts/footage
       test/release/setup/run.sh memory
@@ -956,6 +961,10 @@ tasks:
   - name: build
     about: build the pages and the programs
     run: make --silent build
+
+  - name: build-server
+    about: build a Debian system and the package for test-setup; PGO=off or REUSE=yes
+    run: test/release/setup/build.sh
 
   - name: client
     about: rebuild the TypeScript client and pack it into dist/; web/client/package is committed
