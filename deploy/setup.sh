@@ -47,26 +47,15 @@ if [ "${1-}" = browsers ]; then
 	need chromedriver chromium-driver
 	need WebKitWebDriver webkit2gtk-driver
 	need Xvfb xvfb
-	for codecs in gstreamer1.0-{libav,plugins-good,plugins-bad,gl}; do
-		dpkg-query -W -f '${Status}' "$codecs" 2>/dev/null | grep -q 'ok installed' || packages+=("$codecs")
-	done
+	packages+=(gstreamer1.0-{libav,plugins-good,plugins-bad,gl})
 fi
 
-if [ ${#packages[@]} -gt 0 ]; then
-	mapfile -t packages < <(printf '%s\n' "${packages[@]}" | sort -u)
-	if [ "$(id -u)" -ne 0 ]; then
-		echo "missing Debian packages; run this and try again: sudo apt-get install --no-install-recommends ${packages[*]}" >&2
-		exit 1
+"$(dirname "$0")/apt/install.sh" "${packages[@]}"
+for daemon in pgbouncer nginx haproxy caddy; do # their packages start them, and tests start their own
+	if [[ " ${packages[*]} " == *" $daemon "* ]]; then
+		systemctl disable --now $daemon >/dev/null 2>&1 || service $daemon stop >/dev/null 2>&1 || true
 	fi
-	echo "installing Debian packages: ${packages[*]}" >&2
-	apt-get update -qq
-	DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends -o Dpkg::Options::=--force-confold "${packages[@]}" >/dev/null
-	for daemon in pgbouncer nginx haproxy caddy; do # their packages start them, and tests start their own
-		if [[ " ${packages[*]} " == *" $daemon "* ]]; then
-			systemctl disable --now $daemon >/dev/null 2>&1 || service $daemon stop >/dev/null 2>&1 || true
-		fi
-	done
-fi
+done
 
 tools=(go)
 [ $for_demo = no ] && tools+=(node npm)

@@ -32,6 +32,7 @@ for file in "${changed[@]}"; do
 		[ ! -e "$file" ] || go_files+=("$file")
 		;;
 	go.mod | go.sum) add . ;;
+	deploy/apt/*) add deploy/apt ;;
 	deploy/quic/*) add deploy/quic && add edge/listener ;;
 	*.md | Makefile) add test/docs && add test/arch ;;
 	test/suites.yaml) add test/docs && add test/runner ;;

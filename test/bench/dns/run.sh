@@ -7,16 +7,8 @@ cd "$(dirname "$0")/../../.."
 work=$(mktemp -d)
 policy=/usr/sbin/policy-rc.d
 trap 'rm -rf "$work"; [ ! -e "$work.policy" ] || rm -f "$work.policy" $policy' EXIT
-packages=()
-for p in gdnsd knot knot-module-geoip dnsperf util-linux iproute2 nftables; do
-	dpkg -s "$p" >/dev/null 2>&1 || packages+=("$p")
-done
-if [ ${#packages[@]} -gt 0 ]; then
-	echo "installing Debian packages: ${packages[*]}" >&2
-	# Keeps the packages from starting their servers.
-	[ -e $policy ] || { printf '#!/bin/sh\nexit 101\n' >$policy; chmod +x $policy; touch "$work.policy"; }
-	apt-get update -qq
-	DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends -o DPkg::Lock::Timeout=300 "${packages[@]}" >/dev/null
-fi
+# Keeps the packages from starting their servers.
+[ -e $policy ] || { printf '#!/bin/sh\nexit 101\n' >$policy; chmod +x $policy; touch "$work.policy"; }
+deploy/apt/install.sh gdnsd knot knot-module-geoip dnsperf util-linux iproute2 nftables
 go build -o "$work/dns" ./test/bench/dns
 TMPDIR=$work test/harness/netlab/isolate.sh "$work/dns" "$@"

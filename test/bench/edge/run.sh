@@ -18,19 +18,13 @@ flags=()
 prepare_others() {
 	nginx=$(test/bench/edge/nginx.sh || command -v nginx || true)
 	peer=()
-	install() { # install PACKAGE...
-		echo "bench-edge: installing Debian packages: $*" >&2
-		apt-get update -qq
-		# Do not start nginx as a service.
-		RUNLEVEL=1 DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$@" >/dev/null
-	}
 	if [ -z "$nginx" ]; then
-		install nginx
+		RUNLEVEL=1 deploy/apt/install.sh nginx # without starting it as a service
 		nginx=$(command -v nginx)
 	fi
 	if ! has_http3 "$nginx"; then
 		echo "bench-edge: $nginx has no HTTP/3, so ngtcp2's example server takes its place there, without a gate; NGINX=PATH names another nginx" >&2
-		command -v gtlsserver >/dev/null || install ngtcp2-server
+		command -v gtlsserver >/dev/null || deploy/apt/install.sh ngtcp2-server
 		peer=(-ngtcp2 "$(command -v gtlsserver)")
 	fi
 	if [ ! -x "$tools/caddy" ]; then

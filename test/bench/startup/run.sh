@@ -3,12 +3,7 @@
 # `go doc ./test/bench/startup`. Arguments are passed on.
 set -euo pipefail
 cd "$(dirname "$0")"
-if ! command -v nginx >/dev/null; then
-	echo "startup: installing Debian's nginx" >&2
-	apt-get update -qq
-	# Do not start nginx as a service.
-	RUNLEVEL=1 DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends nginx >/dev/null
-fi
+command -v nginx >/dev/null || RUNLEVEL=1 ../../../deploy/apt/install.sh nginx # without starting it as a service
 ../../browser/install.sh
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

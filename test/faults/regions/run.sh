@@ -14,11 +14,7 @@ need nft nftables
 need ping iputils-ping
 need unbound unbound
 need ffmpeg ffmpeg
-if [ ${#packages[@]} -gt 0 ]; then
-	echo "installing Debian packages: ${packages[*]}" >&2
-	apt-get update -qq
-	DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${packages[@]}" >/dev/null
-fi
+deploy/apt/install.sh "${packages[@]}"
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 go build -o "$work/regions" ./test/faults/regions

@@ -14,11 +14,7 @@ wanted="$suite $*"
 if [ "$(cat "$dir/.packages" 2>/dev/null)" = "$wanted" ]; then
 	exit 0
 fi
-if ! command -v mmdebstrap >/dev/null; then
-	echo "installing Debian package: mmdebstrap" >&2
-	apt-get update -qq
-	DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends mmdebstrap >/dev/null
-fi
+command -v mmdebstrap >/dev/null || "$(dirname "$0")/../../../deploy/apt/install.sh" mmdebstrap
 echo "making a root file system of Debian $suite in $dir" >&2
 rm -rf "$dir" "$dir.tmp"
 mkdir -p "$(dirname "$dir")"

@@ -13,12 +13,7 @@ if [ "${1:-}" = live ]; then
 else
 	packages+=(mpv)
 fi
-mapfile -t missing < <(for p in "${packages[@]}"; do dpkg -s "$p" >/dev/null 2>&1 || echo "$p"; done)
-if [ ${#missing[@]} -gt 0 ]; then
-	echo "installing Debian packages: ${missing[*]}" >&2
-	apt-get update -qq
-	DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}" >/dev/null
-fi
+../../../deploy/apt/install.sh "${packages[@]}"
 ../../browser/install.sh
 if ! [ node_modules/.installed -nt package-lock.json ]; then
 	echo "installing npm packages of test/interop/players" >&2

@@ -7,11 +7,7 @@ for need in systemd-nspawn:systemd-container mmdebstrap:mmdebstrap ffmpeg:ffmpeg
 	dig:bind9-dnsutils dnssec-signzone:bind9-utils nft:nftables certutil:libnss3-tools faketime:faketime; do
 	command -v "${need%:*}" >/dev/null || missing+=("${need#*:}")
 done
-if [ ${#missing[@]} -gt 0 ]; then
-	echo "installing Debian packages: ${missing[*]}" >&2
-	apt-get update -qq
-	DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}" >/dev/null
-fi
+deploy/apt/install.sh "${missing[@]}"
 
 cache=$PWD/test/artifacts/deploy
 if [ ! -e "$cache/debian" ]; then

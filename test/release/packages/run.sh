@@ -15,11 +15,7 @@ missing=()
 for need in systemd-nspawn:systemd-container mmdebstrap:mmdebstrap skopeo:skopeo ffmpeg:ffmpeg; do
 	command -v "${need%:*}" >/dev/null || missing+=("${need#*:}")
 done
-if [ ${#missing[@]} -gt 0 ]; then
-	echo "installing Debian packages: ${missing[*]}" >&2
-	apt-get update -qq
-	DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}" >/dev/null
-fi
+deploy/apt/install.sh "${missing[@]}"
 
 cache=$PWD/test/artifacts/packages
 mkdir -p "$cache"
