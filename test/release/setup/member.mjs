@@ -93,7 +93,7 @@ export async function memberWatches(video, url = siteURL) {
     const watch = new WatchPage(page);
     await watch.observe();
     await page.goto(`${url}/watch/${video}`);
-    await watch.press('wallet:Purse');
+    await watch.signInBy('wallet:Purse');
     await watch.awaitState('active');
     await watch.awaitFrames(5);
     assert.deepEqual(watch.faults, []);
