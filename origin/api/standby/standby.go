@@ -49,11 +49,12 @@ type Proxy struct {
 
 	mu      sync.Mutex      // guards all below
 	leader  string          // address, empty until one is known
-	leading context.Context // ends when another node leads
+	missing bool            // the leader is not among the cluster's origins
+	leading context.Context // ends when another node leads, or this one goes missing
 	retire  func()          // ends leading
 }
 
-// link is a connection that ends when another node leads. A frozen leader would never answer.
+// link is a connection that ends with the context leading. A frozen or lost leader would never answer.
 type link struct {
 	net.Conn
 	forget func() bool
@@ -91,22 +92,38 @@ func New(conf *tls.Config, log *zap.Logger) *Proxy {
 // Lead sets the address of the node that leads, empty if none serves yet. Calls that were sent to another one fail.
 func (p *Proxy) Lead(address string) {
 	p.mu.Lock()
-	if p.leader == address {
-		p.mu.Unlock()
-		return
+	defer p.mu.Unlock()
+	if p.leader != address {
+		p.leader, p.missing = address, false
+		p.endLinks()
 	}
-	retire := p.retire
-	p.leader = address
-	p.leading, p.retire = context.WithCancel(p.stopped)
-	p.mu.Unlock()
+}
+
+// endLinks closes all connections to the leader. The caller holds mu.
+func (p *Proxy) endLinks() {
 	p.transport.CloseIdleConnections() // first, so that no call begins on one that retire closes
-	retire()
+	p.retire()
+	p.leading, p.retire = context.WithCancel(p.stopped)
+}
+
+// isLeaderAmong ends the connections to a leader that has gone missing, because calls on them would hang until TCP gives
+// up. New calls still try its address: the cluster's view may be wrong.
+func (p *Proxy) isLeaderAmong(origins []string) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+
+	isAmong := slices.Contains(origins, p.leader)
+	if !isAmong && !p.missing {
+		p.endLinks()
+	}
+	p.missing = !isAmong
+	return isAmong
 }
 
 // Find looks for the leader among nodes with the role origin, by their addresses, and passes calls on to it. It is
 // for a node that cannot read the lease.
 func (p *Proxy) Find(ctx context.Context, origins []string) {
-	if leader, _ := p.current(); slices.Contains(origins, leader) {
+	if p.isLeaderAmong(origins) {
 		return
 	}
 	asked := &http.Client{Timeout: dialTimeout, Transport: &http.Transport{TLSClientConfig: p.transport.TLSClientConfig.Clone(), DisableKeepAlives: true}}

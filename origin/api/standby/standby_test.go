@@ -124,22 +124,55 @@ func TestLeaderIsFoundAmongOrigins(t *testing.T) {
 	}
 }
 
-func TestCallsOfAFrozenLeaderEndWithTheNextOne(t *testing.T) {
-	p, front := proxy(t)
+// callSlowLeader makes a call, and returns once the leader has it. The leader answers only after thaw.
+func callSlowLeader(t *testing.T, p *standby.Proxy, front *httptest.Server, meanwhile func()) (status <-chan int, thaw func()) {
 	asked, thawed := make(chan struct{}), make(chan struct{})
 	frozen := httptest.NewTLSServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {
 		close(asked)
 		<-thawed
 	}))
-	defer frozen.Close()
-	defer close(thawed)
+	thaw = sync.OnceFunc(func() { close(thawed) })
+	t.Cleanup(frozen.Close)
+	t.Cleanup(thaw)
+
 	p.Lead(address(frozen))
+	meanwhile()
+
 	answered := make(chan int, 1)
 	go func() {
 		status, _ := call(t, front, "/v1/x", "body")
 		answered <- status
 	}()
 	<-asked
+	return answered, thaw
+}
+
+func TestCallsOfALostLeaderEndWithoutANextOne(t *testing.T) {
+	p, front := proxy(t)
+	answered, _ := callSlowLeader(t, p, front, func() {})
+
+	p.Find(t.Context(), nil)
+	if status := <-answered; status != http.StatusServiceUnavailable {
+		t.Errorf("status %d, want 503", status)
+	}
+}
+
+func TestLeaderThatIsOnlyMissingFromTheClusterGetsNewCalls(t *testing.T) {
+	p, front := proxy(t)
+	look := func() { p.Find(t.Context(), nil) }
+	answered, thaw := callSlowLeader(t, p, front, look)
+
+	look()
+	thaw()
+	if status := <-answered; status != http.StatusOK {
+		t.Errorf("status %d, want 200", status)
+	}
+}
+
+func TestCallsOfAFrozenLeaderEndWithTheNextOne(t *testing.T) {
+	p, front := proxy(t)
+	answered, _ := callSlowLeader(t, p, front, func() {})
+
 	p.Lead(address(leader(t, "next", true)))
 	if status := <-answered; status != http.StatusServiceUnavailable {
 		t.Errorf("status %d, want 503", status)
