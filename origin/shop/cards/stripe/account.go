@@ -34,7 +34,7 @@ type permission struct {
 
 // permissions asks for writes with an id that does not exist. Stripe checks the key before it looks for that.
 func permissions() []permission {
-	const none = "streamgate_permission_check"
+	const none = "permission_check_by_streamgate"
 	one := url.Values{"limit": {"1"}}
 	return []permission{
 		{"read Checkout Sessions", http.MethodGet, sessions, one},
