@@ -46,9 +46,12 @@ func (w *cardWorld) useEveryCall() {
 
 	overdue := w.bought(monthly)
 	w.must(w.stripe.SetDeclines(overdue.URL, true))
+	w.skip(32 * day)
+	w.run("cards", "settle", overdue.id()) // only an open invoice has its payment read
+	w.awaitMembership(overdue, model.MembershipPastDue)
 
 	w.must(w.stripe.AddItems(member.URL, 12, 100))
-	w.skip(367 * day)
+	w.skip(335 * day)
 	w.run("cards", "settle", overdue.id())
 	w.awaitMembership(overdue, model.MembershipEnded)
 	back := w.buyAgain(monthly, overdue)
