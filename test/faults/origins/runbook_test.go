@@ -97,7 +97,7 @@ func TestStaleCopyIsRefusedUntilItIsAdopted(t *testing.T) {
 	p.awaitHold(true)
 	p.agree(current)
 
-	if out := p.follow("Decide"); !strings.Contains(out, "does not know 0") {
+	if out := p.follow("End the deletion hold"); !strings.Contains(out, "does not know 0") {
 		t.Error("the newer database does not know all content")
 	}
 	p.awaitHold(false)
