@@ -54,7 +54,7 @@ type Proxy struct {
 	retire  func()          // ends leading
 }
 
-// link is a connection that ends with the context leading. A frozen or lost leader would never answer.
+// link is a connection that ends when its leader is replaced or goes missing. A frozen or lost leader would never answer.
 type link struct {
 	net.Conn
 	forget func() bool
@@ -106,24 +106,24 @@ func (p *Proxy) endLinks() {
 	p.leading, p.retire = context.WithCancel(p.stopped)
 }
 
-// isLeaderAmong ends the connections to a leader that has gone missing, because calls on them would hang until TCP gives
-// up. New calls still try its address: the cluster's view may be wrong.
-func (p *Proxy) isLeaderAmong(origins []string) bool {
+// endLinksIfMissing ends the connections to a leader that has left the origins, because calls on them would hang until TCP
+// gives up. New calls still try its address, since the cluster's view may be wrong.
+func (p *Proxy) endLinksIfMissing(origins []string) (missing bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 
-	isAmong := slices.Contains(origins, p.leader)
-	if !isAmong && !p.missing {
+	missing = !slices.Contains(origins, p.leader)
+	if missing && !p.missing {
 		p.endLinks()
 	}
-	p.missing = !isAmong
-	return isAmong
+	p.missing = missing
+	return missing
 }
 
 // Find looks for the leader among nodes with the role origin, by their addresses, and passes calls on to it. It is
 // for a node that cannot read the lease.
 func (p *Proxy) Find(ctx context.Context, origins []string) {
-	if p.isLeaderAmong(origins) {
+	if missing := p.endLinksIfMissing(origins); !missing {
 		return
 	}
 	asked := &http.Client{Timeout: dialTimeout, Transport: &http.Transport{TLSClientConfig: p.transport.TLSClientConfig.Clone(), DisableKeepAlives: true}}

@@ -125,7 +125,7 @@ func TestLeaderIsFoundAmongOrigins(t *testing.T) {
 }
 
 // callSlowLeader makes a call, and returns once the leader has it. The leader answers only after thaw.
-func callSlowLeader(t *testing.T, p *standby.Proxy, front *httptest.Server, meanwhile func()) (status <-chan int, thaw func()) {
+func callSlowLeader(t *testing.T, p *standby.Proxy, front *httptest.Server, beforeCall func()) (status <-chan int, thaw func()) {
 	asked, thawed := make(chan struct{}), make(chan struct{})
 	frozen := httptest.NewTLSServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {
 		close(asked)
@@ -136,7 +136,7 @@ func callSlowLeader(t *testing.T, p *standby.Proxy, front *httptest.Server, mean
 	t.Cleanup(thaw)
 
 	p.Lead(address(frozen))
-	meanwhile()
+	beforeCall()
 
 	answered := make(chan int, 1)
 	go func() {
