@@ -2,6 +2,7 @@ package rollouts
 
 import (
 	"context"
+	"fmt"
 	"regexp"
 	"sync"
 	"testing"
@@ -65,7 +66,7 @@ func TestBadReleasesAreUndone(t *testing.T) {
 	for i, c := range cases {
 		t.Run(c.defect, func(t *testing.T) { refuse(t, releases[i], c.reason, c.nodes) })
 	}
-	t.Run("newer-format", func(t *testing.T) { refuse(t, newerFormat, `format 3`, 0) })
+	t.Run("newer-format", func(t *testing.T) { refuse(t, newerFormat, fmt.Sprint("writes data format ", unreadableFormat), 0) })
 	s.checkCutOff(t, s.Edges())
 }
 

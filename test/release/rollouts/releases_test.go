@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/test/harness"
 )
 
@@ -143,7 +144,10 @@ func buildWith(t *testing.T, name string) release {
 	return r
 }
 
-// buildWithNewerFormat builds a version that writes, from its start, a format that this source cannot read.
+// unreadableFormat is the first data format that this source cannot read.
+const unreadableFormat = compat.Reads + 1
+
+// buildWithNewerFormat builds a version that writes unreadableFormat from its start.
 func buildWithNewerFormat(t *testing.T, version string) release {
 	t.Helper()
 	const file = "internal/storage/compat/formats.go"
@@ -151,7 +155,8 @@ func buildWithNewerFormat(t *testing.T, version string) release {
 	if err != nil {
 		t.Fatal(err)
 	}
-	newer := regexp.MustCompile(`(?m)^(\t(?:Reads|Writes|WritesAfterCommit) += \d+)`).ReplaceAllString(string(source), "$1 + 1")
+	formats := regexp.MustCompile(`(?m)^\t(Reads|Writes|WritesAfterCommit) += \d+`)
+	newer := formats.ReplaceAllString(string(source), fmt.Sprintf("$1 = %d", unreadableFormat))
 	return build(t, version, "", "-overlay", writeOverlay(t, map[string]string{file: newer}))
 }
 
