@@ -408,8 +408,10 @@ suites:
   - name: test-browsers
     about: the main paths in Firefox, WebKit and Chromium, with their own autoplay rules; ENGINES=webkit
     tier: test-all
-    needs: [setup, setup-web, build]
-    run: test/browser/engines/run.sh
+    needs: [setup, setup-web, setup-engines, build]
+    machine: shared
+    each: tr , ' ' <<<"${ENGINES:-firefox,webkit,chromium}"
+    run: ENGINES=$EACH test/browser/engines/run.sh
 
   - name: test-opening-night
     about: a ticketed show for 300 buyers and three browsers, which loses a provider, an edge and its encoder; 5 minutes
@@ -466,6 +468,7 @@ suites:
     about: "the rendered manual in Chromium: its sidebar, its search, and its size on a phone"
     tier: test-all
     needs: [setup, setup-browser]
+    machine: shared
     run: |
       make docs-site
       node --test --test-reporter=spec test/browser/manual/site.test.mjs
@@ -531,6 +534,7 @@ suites:
     about: test alerts and dashboards without a cluster
     tier: test-all
     part_of: test-monitoring
+    machine: shared
     once: true
     run: QUICK=yes test/interop/monitoring/run.sh
 
