@@ -1,6 +1,7 @@
 package ipfsgateway
 
 import (
+	"maps"
 	"net/http"
 	"strings"
 	"time"
@@ -101,6 +102,10 @@ func (g *Gateway) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	defer leave()
+
+	// boxo overwrites header values in place, and the server may share them among all its responses.
+	maps.Copy(h, h.Clone())
+
 	out := newLimitedWriter(g, w, r)
 	g.inner.ServeHTTP(out, withScope(r))
 	g.metrics.answered(out.status())

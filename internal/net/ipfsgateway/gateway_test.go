@@ -132,6 +132,24 @@ func TestBlocksAreNeverServedAsWebPages(t *testing.T) {
 	}
 }
 
+func TestHeaderValuesOfTheServerAreNotOverwritten(t *testing.T) {
+	s := &blockMap{blocks: map[string][]byte{}}
+	c := s.put(t, cid.Raw, []byte("block"))
+	gateway := serve(t, limits(), s).Config.Handler
+
+	shared := []string{"no-store"}
+	answer := httptest.NewRecorder()
+	answer.Header()["Cache-Control"] = shared
+	gateway.ServeHTTP(answer, httptest.NewRequest(http.MethodGet, "/ipfs/"+c.String()+"?format=raw", nil))
+
+	if got := answer.Header().Get("Cache-Control"); !strings.Contains(got, "immutable") {
+		t.Errorf("the block has Cache-Control %q", got)
+	}
+	if shared[0] != "no-store" {
+		t.Errorf("other responses now get %q", shared[0])
+	}
+}
+
 func TestHTTPSemantics(t *testing.T) {
 	s := &blockMap{blocks: map[string][]byte{}}
 	c := s.put(t, cid.Raw, []byte("0123456789"))
