@@ -15,5 +15,6 @@ mkfifo "$work/url"
 gateway=$!
 read -r url <"$work/url"
 # Skips what our gateway does not offer: IPNS names, and features beyond a trustless gateway.
+# The suite finds its fixtures by the paths of its source files, so those must not be trimmed.
 cd "$SUITE"
-GATEWAY_URL=$url GOWORK=off go test -count=1 ./tests -specs=trustless-block-gateway,trustless-car-gateway,trustless-car-gateway-optional "$@"
+GATEWAY_URL=$url GOWORK=off go test -trimpath=false -count=1 ./tests -specs=trustless-block-gateway,trustless-car-gateway,trustless-car-gateway-optional "$@"

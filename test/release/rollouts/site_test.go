@@ -2,15 +2,15 @@ package rollouts
 
 import (
 	"context"
-	"debug/buildinfo"
 	"errors"
 	"fmt"
 	"net/http"
 	"os"
+	"os/exec"
 	"path/filepath"
-	"runtime/debug"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -124,11 +124,27 @@ func runs(n *harness.Node, version string) bool {
 		if !slices.Contains(strings.Split(string(environ), "\x00"), "STREAMGATE_PARENT=child") { // not a check of the program
 			return false
 		}
-		program, err := buildinfo.ReadFile(fmt.Sprintf("/proc/%d/exe", pid))
-		return err == nil && slices.ContainsFunc(program.Settings, func(s debug.BuildSetting) bool {
-			return s.Key == "-ldflags" && slices.Contains(strings.Fields(s.Value), "main.version="+version)
-		})
+		program, err := os.Readlink(fmt.Sprintf("/proc/%d/exe", pid))
+		return err == nil && slices.Contains(strings.Fields(printedVersion(program)), version)
 	})
+}
+
+// printedVersions has the output of `streamgate version` by path. A node keeps each program under its digest.
+var printedVersions sync.Map
+
+// printedVersion asks a program for its version, which builds with -trimpath leave out of their build information.
+// It returns "" if the node has removed the program.
+func printedVersion(program string) string {
+	if printed, ok := printedVersions.Load(program); ok {
+		return printed.(string)
+	}
+
+	printed, err := exec.Command(program, "version").Output()
+	if err != nil {
+		return ""
+	}
+	printedVersions.Store(program, string(printed))
+	return string(printed)
 }
 
 // awaitVersion waits until these nodes run a version and are ready.
