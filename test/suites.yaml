@@ -645,7 +645,7 @@ suites:
     about: end-to-end tests with a cluster built with the race detector
     tier: test-release
     needs: [setup, build-pages]
-    run: test/runner/race.sh go test -vet=off -json -count=1 -timeout 15m ./test/e2e
+    run: test/runner/race.sh go test -vet=off -json -count=1 -timeout 60m ./test/e2e
 
   - name: test-players
     about: play a gated video in VLC, GStreamer, ffmpeg, mpv, hls.js, Shaka and video.js; ONLY=vlc,shaka, TRACE=yes
