@@ -1,6 +1,6 @@
 // Package web has the pages for viewers and for creators, built by Vite and embedded in the binary. The
 // built files are committed, so that `go install` needs no Node; `make web` renews them. Packages also
-// embed compressed copies (web/pack); other builds compress the files when a node starts.
+// embed compressed copies (web/pack); other builds compress each file when it is first requested.
 package web
 
 import (

@@ -58,7 +58,7 @@ func TestPagesWithoutALookAreThoseOfTheBuild(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, p := range map[string]page{"watch page": s.watch, "home page": s.home} {
-		if p.File == nil || p.styles != "" || p.Brotli == nil || !bytes.Contains(p.Plain, []byte(`href="/">StreamGate<`)) {
+		if p.File == nil || p.styles != "" || !p.Varies() || !bytes.Contains(p.Plain, []byte(`href="/">StreamGate<`)) {
 			t.Errorf("%s: %+v", name, p.styles)
 		}
 	}

@@ -14,6 +14,7 @@ import (
 	"path"
 	"strconv"
 	"strings"
+	"sync"
 
 	"github.com/andybalholm/brotli"
 )
@@ -25,6 +26,9 @@ type File struct {
 	Plain       []byte
 	// Gzip and Brotli are nil if they would save too little.
 	Gzip, Brotli []byte
+
+	// deferred, unless nil, returns the file with its compressed forms. The first call makes them.
+	deferred func() *File
 }
 
 const (
@@ -75,7 +79,7 @@ func Hash(b []byte) string {
 }
 
 // Built returns a file of a build, with the compressed forms that the build made (name.gz, name.br). Without them, it
-// compresses the file itself.
+// compresses the file for its first request: compressing all pages would delay a node's start by half a second.
 func Built(from fs.FS, name string) (*File, error) {
 	plain, err := fs.ReadFile(from, name)
 	if err != nil {
@@ -85,11 +89,13 @@ func Built(from fs.FS, name string) (*File, error) {
 	if contentType == "" {
 		contentType = "application/octet-stream"
 	}
+	f := &File{ContentType: contentType, ETag: Hash(plain), Plain: plain}
+
 	gz, err := fs.ReadFile(from, name+".gz")
 	if err != nil {
-		return New(contentType, Hash(plain), plain), nil
+		f.deferred = sync.OnceValue(func() *File { return New(contentType, f.ETag, plain) })
+		return f, nil
 	}
-	f := &File{ContentType: contentType, ETag: Hash(plain), Plain: plain}
 	if savesEnough(gz, plain) {
 		f.Gzip = gz
 	}
@@ -112,11 +118,23 @@ type Form struct {
 }
 
 // Varies reports whether the file has several forms.
-func (f *File) Varies() bool { return f.Gzip != nil || f.Brotli != nil }
+func (f *File) Varies() bool {
+	f = f.complete()
+	return f.Gzip != nil || f.Brotli != nil
+}
+
+// complete returns the file with all its forms.
+func (f *File) complete() *File {
+	if f.deferred != nil {
+		return f.deferred()
+	}
+	return f
+}
 
 // For returns the form that a request prefers. Each form has its own ETag, because its bytes
 // differ (RFC 9110, 8.8.3.3).
 func (f *File) For(r *http.Request) Form {
+	f = f.complete()
 	out := Form{Body: f.Plain, ETag: `"` + f.ETag + `"`}
 	if !f.Varies() {
 		return out
