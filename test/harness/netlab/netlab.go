@@ -64,8 +64,14 @@ func (h Host) Expose(port int) error {
 	if err := h.configure(nil, "sh", "-c", "echo 1 > /proc/sys/net/ipv4/conf/all/route_localnet"); err != nil {
 		return err
 	}
-	return h.nft(fmt.Sprintf("table ip expose { chain in { type nat hook prerouting priority -100; "+
-		"ip daddr %s tcp dport %[2]d dnat to 127.0.0.1:%[2]d; }; }", h.Addr, port))
+
+	// Connections from the host itself do not pass prerouting.
+	var tables []string
+	for _, hook := range []string{"prerouting", "output"} {
+		tables = append(tables, fmt.Sprintf("table ip expose { chain at_%[1]s { type nat hook %[1]s priority -100; "+
+			"ip daddr %[2]s tcp dport %[3]d dnat to 127.0.0.1:%[3]d; }; }", hook, h.Addr, port))
+	}
+	return h.nft(tables...)
 }
 
 func (h Host) ip(commands ...string) error  { return h.configure(commands, "ip", "-batch", "-") }
