@@ -644,7 +644,7 @@ suites:
   - name: test-race-cluster
     about: end-to-end tests with a cluster built with the race detector
     tier: test-release
-    needs: [setup, build-pages]
+    needs: [setup, build]
     run: test/runner/race.sh go test -vet=off -json -count=1 -timeout 60m ./test/e2e
 
   - name: test-players

@@ -5,6 +5,7 @@ cd "$(dirname "$0")/../.."
 folder=$PWD/test/artifacts/race
 rm -f "$folder"/report*
 CGO_ENABLED=1 go build -race -ldflags -w -o "$folder/streamgate" .
+ln -sf "$PWD/bin/streamgate-devchain" "$folder/" # tests look for it beside streamgate
 
 status=0
 GORACE="log_path='$folder/report' atexit_sleep_ms=0" STREAMGATE_BIN=$folder/streamgate "$@" || status=$?
