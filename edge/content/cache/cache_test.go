@@ -301,6 +301,7 @@ func TestPopularSegmentsSurviveAScanOfOthers(t *testing.T) {
 		if _, _, err := read(t, c, src.add(t, fmt.Appendf(nil, "%s %01000d", kind, n))); err != nil {
 			t.Fatal(err)
 		}
+		c.AwaitFills() // on a busy machine, the reads would otherwise get ahead by more fills than the cache allows
 	}
 	const popular, rounds, cold = 20, 20, 200
 	refetched := int32(0)
