@@ -239,12 +239,11 @@ suites:
   - name: lint-web
     about: TypeScript's types, and Biome
     tier: test-all
-    needs: [setup-web]
+    needs: [setup-web, setup-manual]
     machine: shared
     once: true
     run: |
       (cd web && npm run --silent check)
-      web/manual/install.sh
       web/node_modules/.bin/tsc -p web/manual
 
   - name: test-mail
@@ -467,7 +466,7 @@ suites:
   - name: test-docs-site
     about: "the rendered manual in Chromium: its sidebar, its search, and its size on a phone"
     tier: test-all
-    needs: [setup, setup-browser]
+    needs: [setup, setup-manual, setup-browser]
     machine: shared
     run: |
       make docs-site
@@ -935,6 +934,10 @@ tasks:
   - name: setup-web
     about: install the npm packages of the pages
     run: web/install.sh
+
+  - name: setup-manual
+    about: install the generator of the manual's site
+    run: web/manual/install.sh
 
   - name: setup-browser
     about: install Playwright and axe

@@ -44,7 +44,7 @@ func remoteConfig(cfg Config, host string, port int, g guard) *remote.Config {
 			grpc.KeepaliveEnforcementPolicy(keepalive.EnforcementPolicy{MinTime: pingEvery / 2, PermitWithoutStream: true}),
 			grpc.ConnectionTimeout(connectTimeout*2),
 			grpc.StreamInterceptor(g.stream), grpc.UnaryInterceptor(g.unary),
-			// A node that changes its roles starts again in the same process. The library then replaces gRPC's
+			// A node that changes its roles starts again in the same process. protoactor then replaces gRPC's
 			// global logger, without a lock, and handlers use that logger as they end.
 			grpc.WaitForHandlers(true),
 		),

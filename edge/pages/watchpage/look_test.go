@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"image"
 	"image/png"
+	"net/http"
 	"net/http/httptest"
 	"regexp"
 	"strings"
@@ -57,8 +58,10 @@ func TestPagesWithoutALookAreThoseOfTheBuild(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	r := httptest.NewRequest(http.MethodGet, "/", nil)
+	r.Header.Set("Accept-Encoding", "br")
 	for name, p := range map[string]page{"watch page": s.watch, "home page": s.home} {
-		if p.File == nil || p.styles != "" || !p.Varies() || !bytes.Contains(p.Plain, []byte(`href="/">StreamGate<`)) {
+		if p.File == nil || p.styles != "" || p.For(r, "").Encoding != "br" || !bytes.Contains(p.Plain, []byte(`href="/">StreamGate<`)) {
 			t.Errorf("%s: %+v", name, p.styles)
 		}
 	}

@@ -24,7 +24,7 @@ type File struct {
 	ContentType string
 	ETag        string // of the plain form, without quotes
 	Plain       []byte
-	// Gzip and Brotli are nil if they would save too little.
+	// Gzip and Brotli are nil if they would save too little, or are deferred. Use For to get a form.
 	Gzip, Brotli []byte
 
 	// deferred, unless nil, returns the file with its compressed forms. The first call makes them.

@@ -133,7 +133,7 @@ func runs(n *harness.Node, version string) bool {
 var printedVersions sync.Map
 
 // printedVersion asks a program for its version, which builds with -trimpath leave out of their build information.
-// It returns "" if the node has removed the program.
+// It returns "" if the program does not run, as when the node has removed it.
 func printedVersion(program string) string {
 	if printed, ok := printedVersions.Load(program); ok {
 		return printed.(string)
