@@ -93,8 +93,8 @@ func (t *Transport) System() *actor.ActorSystem { return t.system }
 func (t *Transport) Address() string { return t.system.Address() }
 
 // Run resets connections when nodes leave, return or renew their certificates, until ctx ends.
-// Then it closes all connections and the port. Everything that uses the actor system must have
-// ended before.
+// Then it closes the port and the incoming connections; outgoing ones last until the peer or this
+// process ends. Everything that uses the actor system must have ended before.
 func (t *Transport) Run(ctx context.Context, m Members) error {
 	t.resetLinks(ctx, m)
 	// Do not stop gracefully: the library has a data race there. Senders that need delivery wait
