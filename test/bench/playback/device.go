@@ -65,8 +65,8 @@ func (b *bench) withBoth(ctx context.Context, do func(ours, peer *device) error)
 }
 
 // open navigates in a new profile, which has only the login cookie.
-func (d *device) open() (p picture, err error) {
-	err = d.Do(map[string]any{"do": "open", "url": d.url}, &p)
+func (d *device) open(query string) (p picture, err error) {
+	err = d.Do(map[string]any{"do": "open", "url": d.url + query}, &p)
 	return p, err
 }
 
@@ -82,7 +82,8 @@ func (d *device) watch(length time.Duration) (w watched, err error) {
 }
 
 func (d *device) openAndWatch(length time.Duration) (watched, error) {
-	if _, err := d.open(); err != nil {
+	// Without a time, the watch page continues where this viewer stopped in another profile.
+	if _, err := d.open("?t=0"); err != nil {
 		return watched{}, err
 	}
 	return d.watch(length)

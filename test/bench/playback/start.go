@@ -26,7 +26,7 @@ func (b *bench) start(ctx context.Context) error {
 			last := map[*device]picture{}
 			for _, d := range slices.Repeat([]*device{ours, peer}, b.rounds) {
 				d.LastMile(line)
-				first, err := d.open()
+				first, err := d.open("")
 				if err != nil {
 					return err
 				}
