@@ -77,8 +77,12 @@ func (w *world) disagree() string {
 	switch {
 	case w.o.fooled:
 		l.kind, l.left, which = omits, maxFooled, len(w.proxies)
-	case l.kind == omits || l.kind == forges: // a quorum accepts what both say
-		which %= len(w.proxies)
+	case l.kind == omits || l.kind == forges:
+		// A quorum accepts what both say, and an earlier lie may last until the next checkpoint.
+		if !w.lies {
+			w.forger = which % len(w.proxies)
+		}
+		which = w.forger
 	case which == len(w.proxies) && l.kind == refuses: // a connection gets one rejection, and the pauses between them grow
 		l.left = min(l.left, maxRefused)
 	}

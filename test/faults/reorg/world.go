@@ -44,6 +44,7 @@ type world struct {
 	accounts                              []common.Address // contracts whose owner signs for them
 
 	proxies [2]*proxy // two providers of the chain, which may disagree
+	forger  int       // the only one of them that omits or forges until the next checkpoint
 	asks    asking    // mode of the providers
 	eye     *eye      // nil while the watcher is stopped
 	o       options
