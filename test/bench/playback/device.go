@@ -82,7 +82,7 @@ func (d *device) watch(length time.Duration) (w watched, err error) {
 }
 
 func (d *device) openAndWatch(length time.Duration) (watched, error) {
-	// Without a time, the watch page continues where this viewer stopped in another profile.
+	// Without t=0, the watch page would resume at the position that the edge has stored for this wallet.
 	if _, err := d.open("?t=0"); err != nil {
 		return watched{}, err
 	}

@@ -78,7 +78,8 @@ func (w *world) disagree() string {
 	case w.o.fooled:
 		l.kind, l.left, which = omits, maxFooled, len(w.proxies)
 	case l.kind == omits || l.kind == forges:
-		// A quorum accepts what both say, and an earlier lie may last until the next checkpoint.
+		// A quorum cannot detect two providers that lie alike. A lie can last until the next checkpoint,
+		// so the forger changes only after that.
 		if !w.lies {
 			w.forger = which % len(w.proxies)
 		}
