@@ -229,6 +229,7 @@ test('a priced pass is named before the sign-in, bought and lost again, and the 
   await client.writeContract({ address: pass, abi, functionName: 'transferFrom', args: [address, bob.address, minted.args.id] });
   await says('Your pass has moved on');
   assert.match(await watch.text('#overlay-text'), new RegExp(`^Workshop Pass no\\. ${minted.args.id} left this wallet at `));
+  await page.locator('[data-action="another-pass"]').waitFor(); // the card first asks the edge whether this wallet may buy
   await review(page, 'cut-off', 'Get another pass');
   assert.match(await page.locator('#why details').textContent(), new RegExp(`Sent to${bob.address}`, 'i'));
   await watch.press('another-pass');
