@@ -96,6 +96,10 @@ func FuzzContractResults(f *testing.F) {
 	f.Add(holder(bob).Data, number(7).Data, encode(all(bob, alice)), false, int64(50))
 	f.Add(bytes.Repeat([]byte{0xff}, 33), []byte{}, bytes.Repeat([]byte{0xff}, 700), true, int64(-1))
 	f.Add([]byte{}, word[:31], append(number(173).Data, accountCode(pass, model.Hash{}, 1, binding{other, "1"})...), false, int64(1)<<60)
+	f.Add(bytes.Repeat([]byte{0xff}, 33), bytes.Repeat([]byte{0xff}, 33), []byte{}, false, int64(50))
+
+	// What follows the first word is ignored, unless the whole is a byte string.
+	hasWord := func(result []byte) bool { return len(result) >= 32 && !isBytes(result) }
 	f.Fuzz(func(t *testing.T, who, amount, long []byte, reverted bool, now int64) {
 		answers := facts{timeKey(1): timeFact(time.Unix(now, 0))}
 		rule := model.Rule{Any: []model.Rule{user("1"), subscribed("1", "2"), subscribed(), units("5", 2), coins("7"), tokens(1, "1"), tokens(2), {All: []model.Rule{user("2"), coins("1")}}}}
@@ -121,7 +125,7 @@ func FuzzContractResults(f *testing.F) {
 			}
 		}
 		switch {
-		case a.Allowed && (reverted || len(who) != 32 && len(amount) != 32):
+		case a.Allowed && (reverted || !hasWord(who) && !hasWord(amount)):
 			t.Fatalf("allowed by %x and %x: %+v", who, amount, a)
 		case a.Allowed != (a.Satisfy == "") || a.Reason == "" || len(a.Reason) > 4000:
 			t.Fatalf("%+v", a)

@@ -131,6 +131,7 @@ func FuzzDecode(f *testing.F) {
 	f.Add(append(topicConsecutiveTransfer[:], make([]byte, 96)...))
 	f.Add(topicTransfer[:])
 	f.Add(append(append(topicUpdateUser[:], make([]byte, 64)...), 1, 2, 3))
+	f.Add(slices.Concat(topicUpdateUser[:], make([]byte, 31), []byte{5}, bytes.Repeat([]byte{0xff}, 32))) // the user comes first
 	f.Add(append(subscription[:], make([]byte, 40)...))
 	f.Add(append(append(single[:], make([]byte, 96)...), bytes.Repeat([]byte{0xff}, 64)...))
 	for _, d := range delegations() {
@@ -144,8 +145,12 @@ func FuzzDecode(f *testing.F) {
 		}
 		l.Data = b
 		c, ok := events.Decode(l, block)
-		if id, given := events.ReceivedToken(l); given && (!ok || c.Token.ID != "" && id != c.Token.ID) {
-			t.Fatalf("ReceivedToken %q, Decode %+v", id, c)
+		if id, given := events.ReceivedToken(l); given {
+			// ReceivedToken is for logs that were selected by their receiver. Decode also reads other layouts.
+			isSelected := c.Token.ID != "" && l.Topics[2] == padded(c.To)
+			if !ok || isSelected && id != c.Token.ID {
+				t.Fatalf("ReceivedToken %q, Decode %+v", id, c)
+			}
 		}
 		if !ok {
 			return
