@@ -111,7 +111,7 @@ func (l *orderList) entries() (out []entry) {
 		}
 		for _, e := range found {
 			e.Line = r.line
-			if len(e.Email) > MaxEmail || e.Email != Plain(e.Email) {
+			if len(e.Email) > MaxEmail {
 				e.Email = ""
 			}
 			if reason := l.refusal(i, e.Order); reason != "" {

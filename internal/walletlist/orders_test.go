@@ -25,6 +25,8 @@ var orderLists = []struct {
 	{"unknown headings", "Wer,Kontakt\nAda,a@a.example", "", "[{a@a.example Ada}]", 1},
 	{"a rounded id", "order_id\n1.23457E+15\n8", "", "[{8 }]", 1},
 	{"formatted numbers", "order;name\n1.042;A\n1043.0;B\n#N/A;C\n9;D", "", "[{9 D}]", 3},
+	{"a control character in an address", "Quantity,Wohin\n1,a@a.example\n1,b\x7fo@a.example\n1,c@a.example", "",
+		"[{a@a.example } {c@a.example }]", 1},
 	{"Windows-1252", "order,name\n1,Ren\xe9e", "", "[{1 Renée}]", 1},
 }
 

@@ -56,7 +56,7 @@ var (
 	otherExpiry = regexp.MustCompile(`\b(card|trial|coupon|discount|link|download|event)\b`)
 
 	camelCase = regexp.MustCompile(`(\p{Ll})(\p{Lu})`)
-	email     = regexp.MustCompile(`^[^@\s<>]+@[^@\s<>]+\.\pL+$`)
+	email     = regexp.MustCompile(`^[^@\s\p{Cc}<>]+@[^@\s\p{Cc}<>]+\.\pL+$`)
 )
 
 // IsEmail reports whether a text is an email address.
