@@ -35,7 +35,7 @@ demo: setup-demo build ## run a whole cluster on this machine; FILES="a.mp4 b.mk
 
 dev-web: setup-demo web/node_modules/.installed ## the watch page and the studio with hot reload, against a demo; FILES, DEMO_FLAGS="--ports 5200"
 	@[ -x $(BIN)/streamgate ] || $(MAKE) build
-	@exec web/dev/run.sh $(DEMO_FLAGS) $(FILES)
+	@exec node web/dev/main.ts $(DEMO_FLAGS) $(FILES)
 
 setup: ## install the Debian packages for building and testing
 	@deploy/setup.sh

@@ -24,7 +24,7 @@ test('a viewer without a login must sign in when a public video becomes gated', 
   setGate(demo, '{"public":true}');
   await watch.open(demo.play);
   // The edge learns of the new gate a moment later.
-  for (const late = AbortSignal.timeout(45_000); (await watch.state()) !== 'active' && !late.aborted; ) {
+  for (const late = AbortSignal.timeout(45_000); (await watch.state()) !== 'active' && !late.aborted;) {
     await browser.page.reload();
     await browser.page.waitForFunction(() => ['active', 'signed-out'].includes(document.body.dataset.state));
   }

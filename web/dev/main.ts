@@ -1,9 +1,9 @@
 // `make dev-web`: the pages with hot reload, in front of a demo. Arguments go to `streamgate demo`.
 import { parseArgs } from 'node:util';
-import { type Demo, loginFragment, startDemo, variables } from './demo';
-import { serveStudio, serveViewers } from './servers';
+import { type Demo, loginFragment, startDemo, variables } from './demo.ts';
+import { serveStudio, serveViewers } from './servers.ts';
 
-const args = process.argv.slice(1); // node --eval has no script's name there
+const args = process.argv.slice(2);
 const flags = parseArgs({ args, strict: false, options: { ports: { type: 'string' } } }).values;
 const base = Number(flags.ports ?? 5200); // apart from those of `make demo`
 const watchPort = base + 41;

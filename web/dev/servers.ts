@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { Agent } from 'node:https';
 import { dirname, join } from 'node:path';
 import { createServer, type InlineConfig, type Plugin, type ProxyOptions } from 'vite';
-import type { Demo } from './demo';
+import type { Demo } from './demo.ts';
 
 const web = join(import.meta.dirname, '..');
 

@@ -12,6 +12,8 @@ import { oldestSafari } from '../browsers.config';
 const optional: Record<string, string> = {
   'Uint8Array.fromHex': 'the libraries check for it',
   'Uint8Array.fromBase64': 'the libraries check for it',
+  'Element.checkVisibility': 'the remote control checks for it',
+  'ScreenOrientation.lock': 'full screen checks for it',
   'content-visibility': 'only delays the layout of text',
   'text-wrap': 'only balances lines',
   'scrollbar-width': 'only hides a scroll bar',

@@ -57,7 +57,7 @@ it('shows title and rule as text, and asks for a session only when somebody want
   account.token = 'secret';
   player.play();
   await eventually(() => expect(player.viewing?.store.now.phase).toBe('signed-out'));
-  expect(asked[1]?.url).toBe(`${edge}/v1/videos/v/sessions?details=quick&start=files&max_bitrate=1250000&max_height=1080`);
+  expect(asked[1]?.url).toBe(`${edge}/v1/videos/v/sessions?details=quick&start=files&max_bitrate=1250000&max_height=768`); // of jsdom's screen
   expect(asked[1]?.init.headers).toEqual({ Authorization: 'Bearer secret' });
   expect(account.token, 'a login that the edge refused is forgotten').toBe('');
 });

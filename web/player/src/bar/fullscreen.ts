@@ -17,8 +17,7 @@ export async function fullScreen(frame: HTMLElement, video: AppleVideo): Promise
   }
   try {
     await frame.requestFullscreen();
-    const orientation = screen.orientation as ScreenOrientation & { lock?(to: string): Promise<void> };
-    if (video.videoWidth > video.videoHeight) await orientation.lock?.('landscape');
+    if (video.videoWidth > video.videoHeight) await screen.orientation.lock?.('landscape');
   } catch {
     // refused by the page around the player, or not a phone
   }

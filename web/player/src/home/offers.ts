@@ -22,7 +22,7 @@ export class Offers {
     // An offer without a video cannot be told from what a customer has.
     const isCustomer = !!account?.library?.passes.length || this.promotions.some((p) => own.has(p.video ?? ''));
     const wanted = viewer === 'stale' ? [] : this.promotions.filter((p) => (p.video ? !own.has(p.video) : !isCustomer));
-    const leads = wanted.length > 0 && !isCustomer && el('go-on').hidden;
+    const leads = wanted.length > 0 && !isCustomer && el('go-on').hidden === true;
     el('hello').classList.toggle('night', leads && viewer === 'nobody');
     el('offers').classList.toggle('leading', leads);
     removeTiles(wanted);

@@ -26,7 +26,7 @@ export async function whenWatchable(
   const check = lobby.kind === 'player' ? checker(lobby) : undefined;
   const page = () => (lobby.kind === 'player' ? lobby.store.now : undefined);
   await translated();
-  for (let misses = 0, show = false; screen.frame.isConnected; ) {
+  for (let misses = 0, show = false; screen.frame.isConnected;) {
     const waited = page()?.waits;
     try {
       const facts = await api.video(id);

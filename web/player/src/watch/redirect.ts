@@ -8,8 +8,8 @@ const sent = '#moved';
 export function redirectTarget(edges: readonly string[], here: URL): string | undefined {
   if (here.hash === sent) return undefined;
   for (const edge of edges) {
-    const to = parseURL(edge) && new URL(here.pathname + here.search + sent, edge);
-    if (to && to.protocol === here.protocol && to.origin !== here.origin) return to.href;
+    const to = parseURL(edge);
+    if (to?.protocol === here.protocol && to.origin !== here.origin) return to.origin + here.pathname + here.search + sent;
   }
   return undefined;
 }

@@ -1,1 +1,0 @@
-import{i as e,memberPass as t,n,r,t as i}from"./member-DmRcbb7V.js";import{q as a}from"./base-DAu9ICHn.js";async function o(o,s){let c=await t(o,s),l=c?.membership;if(!n(l))return;let u=e(l).flatMap(e=>[` `,a(`a`,{href:e.href??``,target:`_blank`,rel:`noopener`},e.label)]);return{content:[r(l,s,c?.ended),...u],isUrgent:l.state!==`active`||i(l)}}export{o as describeMembership};

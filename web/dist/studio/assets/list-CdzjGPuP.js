@@ -1,0 +1,1 @@
+export{t as PassList}from"./list-QKsNCn53.js";
