@@ -60,5 +60,5 @@ done
 tools=(go)
 [ $for_demo = no ] && tools+=(node npm)
 for tool in "${tools[@]}"; do
-	command -v "$tool" >/dev/null 2>&1 || { echo "$tool is not installed: install Go 1.26 or newer and, for the tests, Node 20 or newer" >&2; exit 1; }
+	command -v "$tool" >/dev/null 2>&1 || { echo "$tool is not installed: install Go 1.27 or newer and, for the tests, Node 26 or newer" >&2; exit 1; }
 done

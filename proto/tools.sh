@@ -4,7 +4,7 @@
 # protoc-gen-go has the version of google.golang.org/protobuf in go.mod.
 set -eu
 
-BUF_VERSION=v1.75.0
+BUF_VERSION=v1.76.0
 GEN_VERSION=v1.36.12
 GOOGLEAPIS_VERSION=v0.1.0
 

@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/cenkalti/backoff/v5"
+	"github.com/cenkalti/backoff/v7"
 	lru "github.com/hashicorp/golang-lru/v2"
 	"go.uber.org/zap"
 

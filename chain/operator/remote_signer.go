@@ -87,8 +87,7 @@ func isMethodMissing(err error) bool {
 // signingError explains a missing signature: the service refused, or did not answer.
 func (r *Remote) signingError(err error) error {
 	const op = "chain/operator.Remote"
-	var answer rpc.Error
-	if errors.As(err, &answer) {
+	if _, ok := errors.AsType[rpc.Error](err); ok {
 		return fault.New(op, fault.Conflict, "the signer refused to sign for %s: %w", common.Address(r.account), err)
 	}
 	return fault.New(op, fault.Unavailable, "the signer does not answer: %w (is --signer its URL?)", err)

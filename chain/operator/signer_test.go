@@ -6,8 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/google/uuid"
-
 	"github.com/ethereum/go-ethereum/accounts/keystore"
 	"github.com/ethereum/go-ethereum/common"
 	"github.com/ethereum/go-ethereum/crypto"
@@ -21,7 +19,7 @@ func TestKeyFromKeystoreNeedsThePassword(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	file, err := keystore.EncryptKey(&keystore.Key{Id: uuid.New(), Address: common.Address(k.Address()), PrivateKey: private}, "open", keystore.LightScryptN, keystore.LightScryptP)
+	file, err := keystore.EncryptKey(&keystore.Key{Address: common.Address(k.Address()), PrivateKey: private}, "open", keystore.LightScryptN, keystore.LightScryptP)
 	if err != nil {
 		t.Fatal(err)
 	}

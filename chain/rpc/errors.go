@@ -13,9 +13,8 @@ import (
 // have its address in it, such as archive.example.org.
 func IsPruned(err error) bool {
 	var status gethrpc.HTTPError
-	var answer gethrpc.Error
 	said := ""
-	if errors.As(err, &answer) {
+	if answer, ok := errors.AsType[gethrpc.Error](err); ok {
 		said = answer.Error()
 	} else if errors.As(err, &status) && len(status.Body) <= maxPlainBody {
 		said = string(status.Body)

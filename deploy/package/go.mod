@@ -1,14 +1,14 @@
 module github.com/streamgate/streamgate/deploy/package
 
-go 1.26.8
+go 1.27.0
 
 tool github.com/goreleaser/nfpm/v2/cmd/nfpm
 
 require (
 	github.com/CycloneDX/cyclonedx-go v0.12.0
 	github.com/google/go-containerregistry v0.22.1
-	github.com/google/pprof v0.0.0-20261118010117-084b33a85f63
-	github.com/klauspost/compress v1.20.1
+	github.com/google/pprof v0.0.0-20261213200306-ca7c90aa472b
+	github.com/klauspost/compress v1.21.1
 	github.com/spf13/cobra v1.10.2
 )
 

@@ -20,8 +20,7 @@ func (h *harness) openIncomplete(q *quic.Conn) (all []*quic.Stream) {
 	h.t.Helper()
 	for {
 		str, err := q.OpenStream()
-		var full *quic.StreamLimitReachedError
-		if errors.As(err, &full) {
+		if _, ok := errors.AsType[*quic.StreamLimitReachedError](err); ok {
 			return all
 		}
 		if err != nil {

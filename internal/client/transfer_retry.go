@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/cenkalti/backoff/v5"
+	"github.com/cenkalti/backoff/v7"
 
 	"github.com/streamgate/streamgate/internal/fault"
 )
@@ -64,18 +64,18 @@ func retry[T any](ctx context.Context, w Watch, do func() (T, error)) (T, error)
 	if limit <= 0 {
 		limit = defaultGiveUp
 	}
-	return backoff.Retry(ctx, do, backoff.WithMaxElapsedTime(limit), backoff.WithNotify(func(err error, wait time.Duration) {
+	result, err := backoff.Retry(ctx, do, backoff.WithMaxElapsedTime(limit), backoff.WithNotify(func(err error, wait time.Duration) {
 		if w.Waiting != nil {
 			w.Waiting(err, wait)
 		}
 	}))
+	return result, backoff.LastError(err)
 }
 
 // retryable marks err as permanent unless another attempt may succeed. It may if the kind is
 // Unavailable, Internal, TooMany or one of more.
 func retryable(err error, more ...fault.Kind) error {
-	var permanent *backoff.PermanentError
-	if err == nil || errors.As(err, &permanent) {
+	if err == nil || errors.Is(err, backoff.ErrPermanent) {
 		return err
 	}
 	if k := fault.KindOf(err); k == fault.Unavailable || k == fault.Internal || k == fault.TooMany || slices.Contains(more, k) {

@@ -5,7 +5,7 @@ import (
 	"reflect"
 	"slices"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 )
 
 // merge joins the sections that a mapping repeats. YAML forbids them, but people append snippets to their files.

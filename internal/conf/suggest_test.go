@@ -24,7 +24,7 @@ func TestUnknownSettingsGetASuggestion(t *testing.T) {
 		"edge: {<<: {wieght: 1}}":            "Did you mean edge.weight?",
 		"edge: {banana: 1}":                  "line 1: unknown setting banana",
 		"edge: {banana: 1, prefetch: x}":     "unknown setting banana\n  line 1: found value `x`, want a whole number",
-		"edge: &e {<<: *e}":                  "contains itself",
+		"edge: &e {<<: *e}":                  "line 1: merge-key: cyclic merge alias",
 	} {
 		if err := Parse([]byte(text), &Config{}); err == nil || !strings.HasSuffix(err.Error(), want) {
 			t.Errorf("%s: %v, want %q", text, err, want)

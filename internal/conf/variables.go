@@ -62,8 +62,7 @@ func applyVariables(environ []string, c *Config) error {
 		return nil
 	}
 	for _, f := range fields() {
-		var wrong env.ParseError
-		if errors.As(read(map[string]string{f.variable: values[f.variable]}, &Config{}), &wrong) {
+		if wrong, ok := errors.AsType[env.ParseError](read(map[string]string{f.variable: values[f.variable]}, &Config{})); ok {
 			return fault.New(op, fault.Invalid, "%s: found %q, want %s", f.variable, values[f.variable], expected(wrong.Type.String()))
 		}
 	}

@@ -1,26 +1,45 @@
 package conf
 
 import (
+	"errors"
 	"fmt"
 	"reflect"
 	"regexp"
 	"strings"
 	"time"
 
+	"go.yaml.in/yaml/v4"
+
 	"github.com/streamgate/streamgate/internal/model/duration"
 )
 
-var wrongType = regexp.MustCompile("cannot unmarshal !!(\\w+)( `[^`]*`)? into (\\S+)")
+var wrongType = regexp.MustCompile("cannot construct !!(\\w+)( `[^`]*`)? into (\\S+)")
 
-// yamlMessage rewrites an error of the YAML library without the names of Go types.
+// yamlMessage rewrites an error of the YAML library, with a line for each fault and without the names of Go types.
 func yamlMessage(err error) string {
-	text := strings.TrimPrefix(err.Error(), "yaml: ")
-	text = strings.TrimPrefix(text, "unmarshal errors:\n  ")
-	text = wrongType.ReplaceAllStringFunc(text, func(s string) string {
-		m := wrongType.FindStringSubmatch(s)
-		return "found " + yamlKind(m[1]) + m[2] + ", want " + expected(m[3])
-	})
-	return text
+	if several, ok := errors.AsType[*yaml.LoadErrors](err); ok {
+		var lines []string
+		for _, one := range several.Errors {
+			lines = append(lines, yamlMessage(one))
+		}
+		return strings.Join(lines, "\n  ")
+	}
+
+	one, ok := errors.AsType[*yaml.LoadError](err)
+	if !ok {
+		return err.Error()
+	}
+	text := one.Message
+	if m := wrongType.FindStringSubmatch(text); m != nil {
+		text = "found " + yamlKind(m[1]) + m[2] + ", want " + expected(m[3])
+	}
+	if start := one.ContextMark.Line; start > 0 && start != one.Mark.Line {
+		text += fmt.Sprintf(", %s that starts in line %d", one.ContextMsg, start)
+	}
+	if one.Mark.Line == 0 {
+		return text
+	}
+	return fmt.Sprintf("line %d: %s", one.Mark.Line, text)
 }
 
 // syntaxHint names what editors and copying from web pages leave in a file that is not valid YAML. It is empty if

@@ -96,8 +96,7 @@ func As(op string, k Kind, err error) error {
 
 // KindOf returns the Kind of the outermost Error in err's chain, Internal if there is none.
 func KindOf(err error) Kind {
-	var e *Error
-	if errors.As(err, &e) {
+	if e, ok := errors.AsType[*Error](err); ok {
 		return e.Kind
 	}
 	return Internal
@@ -105,8 +104,7 @@ func KindOf(err error) Kind {
 
 // FieldOf returns the Field of the outermost Error, empty if unknown.
 func FieldOf(err error) string {
-	var e *Error
-	if errors.As(err, &e) {
+	if e, ok := errors.AsType[*Error](err); ok {
 		return e.Field
 	}
 	return ""

@@ -39,6 +39,9 @@ func reason(b []byte, at int, err *json.SyntaxError) (int, string) {
 		return len(b), "the JSON ends here, but a bracket, a brace or a quotation mark is still open"
 	}
 	at = max(at, 0)
+	for at > 0 && !utf8.RuneStart(b[at]) { // the offset is that of a character's last byte
+		at--
+	}
 	before := bytes.TrimRight(b[:at], " \t\r\n")
 	missing := strings.Contains(err.Error(), "after object key:value pair") || strings.Contains(err.Error(), "after array element")
 	r, _ := utf8.DecodeRune(b[at:])

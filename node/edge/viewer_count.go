@@ -24,8 +24,7 @@ type viewerCounter interface {
 // Open opens a session. If the gate denies it, the error is a *server.Denied.
 func (s *countedSessions) Open(ctx context.Context, video model.VideoID, viewer model.Viewer) (model.SessionInfo, model.Ticket, error) {
 	info, ticket, err := s.Service.Open(ctx, video, viewer)
-	var denied *session.Denied
-	if errors.As(err, &denied) {
+	if denied, ok := errors.AsType[*session.Denied](err); ok {
 		return info, "", &server.Denied{Verdict: denied.Verdict, Receipt: denied.Receipt}
 	}
 	if err == nil {

@@ -33,6 +33,7 @@ func TestVideoHasWhatItsCreatorSays(t *testing.T) {
 	for body, field := range map[string]string{
 		`{}`: "/title", `{ }`: "/title", `{"listed":null}`: "/title", `{"title":null}`: "/title", `{"description":7}`: "/description", `{"chapters":[{"start":0,"title":"x","end":9}]}`: "/end",
 		`{"publish_at":"tomorrow"}`: "/publish_at", `{"metadata":{"":"x"}}`: "/metadata", `{"colour":"red"}`: "/colour", `{"gate":{"public":true}}`: "/gate",
+		`{"chapters":[{"start":0,"title":7}]}`: "/chapters/0/title",
 	} {
 		a := w.do("PATCH", at, body)
 		if p := a.Problem(t); a.StatusCode != 400 || p.Field != field {

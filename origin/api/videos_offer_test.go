@@ -20,11 +20,11 @@ func TestOfferIsCheckedStoredAndRemoved(t *testing.T) {
 	w.want(404, nil, "GET", path, "")
 	known := `{"chain":1,"contract":"` + evm.Checksum(wallet) + `"}`
 	for body, field := range map[string]string{
-		`{}`:                                "/url",
-		`{"url":"http://yard.example"}`:     "/url",
-		`{"url":"javascript:alert(1)"}`:     "/url",
-		`{"url":"https://me:pw@x.example"}`: "/url",
-		`{"words":"Courses"}`:               "/url",
+		`{}`:                                                                "/url",
+		`{"url":"http://yard.example"}`:                                     "/url",
+		`{"url":"javascript:alert(1)"}`:                                     "/url",
+		`{"url":"https://me:pw@x.example"}`:                                 "/url",
+		`{"words":"Courses"}`:                                               "/url",
 		`{"url":"https://x.example","words":"two\nlines"}`:                  "/words",
 		`{"sales":[{"chain":1,"contract":"0x12"}]}`:                         "/sales/0/contract",
 		`{"sales":[` + known + `,` + known + `]}`:                           "/sales/1",

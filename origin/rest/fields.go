@@ -1,8 +1,8 @@
 package rest
 
 import (
-	"bytes"
-	"encoding/json"
+	"encoding/json/jsontext"
+	"encoding/json/v2"
 	"strconv"
 
 	"github.com/streamgate/streamgate/internal/fault"
@@ -25,12 +25,10 @@ func (o Optional[T]) Pointer() *T {
 	return &o.Value
 }
 
-// UnmarshalJSON is called only if the field is there.
-func (o *Optional[T]) UnmarshalJSON(b []byte) error {
+// UnmarshalJSONFrom is called only if the field is there. It reads from the body's decoder, so errors name the field.
+func (o *Optional[T]) UnmarshalJSONFrom(dec *jsontext.Decoder) error {
 	o.Given = true
-	dec := json.NewDecoder(bytes.NewReader(b))
-	dec.DisallowUnknownFields()
-	return dec.Decode(&o.Value)
+	return json.UnmarshalDecode(dec, &o.Value, json.RejectUnknownMembers(true))
 }
 
 // Warning tells a creator about a problem that did not stop the request.

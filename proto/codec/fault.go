@@ -18,8 +18,7 @@ const lastKind = fault.Upcoming
 // Fault encodes an error for another node. That node may show it to a viewer or creator.
 func Fault(err error) *v1.Fault {
 	f := &v1.Fault{Kind: fault.KindOf(err).String(), Message: clip(fault.Public(err)), Field: clip(fault.FieldOf(err))}
-	var e *fault.Error
-	if errors.As(err, &e) {
+	if e, ok := errors.AsType[*fault.Error](err); ok {
 		f.Op = clip(e.Op)
 	}
 	return f

@@ -25,10 +25,10 @@ func repository(t *testing.T) string {
 	t.Parallel()
 	dir := t.TempDir()
 	write(t, dir, files{
-		"go.mod":    "module example\n\ngo 1.26\n",
+		"go.mod":    "module example\n\ngo 1.27\n",
 		"good/p.go": embeds, "good/sql/views.sql": "a", "good/use.go": "package p\n\nvar Used = Views\n",
 		"bad/p_test.go": failing, "cluster/p_test.go": failing, "origin/api/p_test.go": failing,
-		"tool/go.mod": "module example/tool\n\ngo 1.26\n", "tool/p_test.go": failing,
+		"tool/go.mod": "module example/tool\n\ngo 1.27\n", "tool/p_test.go": failing,
 		"web/quick.sh": "#!/bin/sh\necho the pages fail; exit 1\n",
 	})
 	commit(t, dir)

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"text/tabwriter"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 )
 
 // table is test/suites.yaml, whose first lines explain the fields.

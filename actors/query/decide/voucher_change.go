@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/cenkalti/backoff/v5"
+	"github.com/cenkalti/backoff/v7"
 
 	"github.com/streamgate/streamgate/actors/kit"
 	"github.com/streamgate/streamgate/internal/fault"

@@ -22,9 +22,9 @@
 //
 // # Limits of quic-go
 //
-// Only quic-go can remove the following limits of its release 0.66; 0.67 and Go 1.27 make no measurable difference. A
-// fork without the first three saves 7 %, too little to maintain it, and still needs 1.10 (1.00–1.18) times nginx's CPU
-// time. The rest is spread over packing, encrypting and acknowledging packets.
+// Only quic-go can remove the following limits of its release 0.67. A fork without the first three saves 7 %, too
+// little to maintain it, and still needs 1.10 (1.00–1.18) times nginx's CPU time. The rest is spread over packing,
+// encrypting and acknowledging packets.
 //
 //   - The pacer allows bursts of 10 packets.
 //   - A system call sends at most 20 KB, although the kernel takes 64.

@@ -1,6 +1,7 @@
 package kit
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"regexp"
@@ -8,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 )
 
 // UsageError marks a mistake in what the person typed: exit code 2.
@@ -80,28 +82,27 @@ func listSubcommands(cmd *cobra.Command, args []string) error {
 	return Usagef("unknown command %q for %q: use one of %s", args[0], cmd.CommandPath(), strings.Join(names, ", "))
 }
 
-// wrongValue matches pflag's error for a flag value that it cannot parse.
-var wrongValue = regexp.MustCompile(`(?s)^invalid argument "(.*)" for "(?:-\w, )?(--[\w-]+)" flag: (.*)$`)
+// wantedValues describes the values of pflag's own types. The errors of ours begin with "want".
+var wantedValues = map[string]string{
+	"int":    "want a whole number, such as 10",
+	"int64":  "want a whole number, such as 10",
+	"uint32": "want a whole number, 0 or more, such as 10",
+	"uint64": "want a whole number, 0 or more, such as 10",
+	"bool":   "want true or false",
+}
 
-// FlagMessage says which values a flag accepts, because pflag's error names a Go function instead.
+// FlagMessage says which values a flag accepts.
 func FlagMessage(err error) error {
-	m := wrongValue.FindStringSubmatch(err.Error())
-	if m == nil {
+	wrong, ok := errors.AsType[*pflag.InvalidValueError](err)
+	if !ok {
 		return err
 	}
-	if strings.HasPrefix(m[3], "want ") {
-		return fmt.Errorf("%s %s: %s", m[2], m[1], m[3])
+
+	flag, reason := wrong.GetFlag(), wrong.Unwrap().Error()
+	if !strings.HasPrefix(reason, "want ") {
+		reason = cmp.Or(wantedValues[flag.Value.Type()], reason)
 	}
-	for sign, want := range map[string]string{
-		"strconv.ParseInt":  "a whole number, such as 10",
-		"strconv.ParseUint": "a whole number, 0 or more, such as 10",
-		"strconv.ParseBool": "true or false",
-	} {
-		if strings.HasPrefix(m[3], sign) {
-			return fmt.Errorf("%s %s: want %s", m[2], m[1], want)
-		}
-	}
-	return err
+	return fmt.Errorf("--%s %s: %s", flag.Name, wrong.GetValue(), reason)
 }
 
 // Counted writes a number with its noun: 1 video, 2 videos.

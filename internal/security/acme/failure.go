@@ -26,8 +26,7 @@ type Failure struct {
 
 // explain turns the error of an order into words that say what to do.
 func (k *Renewer) explain(err error) Failure {
-	var p acme.Problem
-	if errors.As(err, &p) {
+	if p, ok := errors.AsType[acme.Problem](err); ok {
 		return k.explainProblem(p)
 	}
 	var untrusted x509.UnknownAuthorityError

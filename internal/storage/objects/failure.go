@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/cenkalti/backoff/v5"
+	"github.com/cenkalti/backoff/v7"
 	"github.com/minio/minio-go/v7"
 	"go.uber.org/zap"
 
@@ -32,7 +32,7 @@ var ErrFull = errors.New("the bucket has reached its quota")
 func try[T any](ctx context.Context, b *bucket, op string, fn func() (T, error)) (T, error) {
 	pauses := backoff.NewExponentialBackOff()
 	pauses.InitialInterval, pauses.MaxInterval = firstPause, longestPause
-	return backoff.Retry(ctx, func() (T, error) {
+	result, err := backoff.Retry(ctx, func() (T, error) {
 		v, err := fn()
 		if b.temporary != nil && b.temporary.renew(err) {
 			v, err = fn()
@@ -47,6 +47,7 @@ func try[T any](ctx context.Context, b *bucket, op string, fn func() (T, error))
 	}, backoff.WithBackOff(pauses), backoff.WithMaxElapsedTime(b.patience), backoff.WithNotify(func(err error, wait time.Duration) {
 		b.log.Warn("request to the object store failed: retrying", zap.Error(err), zap.Duration("wait", wait))
 	}))
+	return result, backoff.LastError(err)
 }
 
 // refusal is a write that exceeded the bucket's quota.

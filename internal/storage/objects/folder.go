@@ -11,8 +11,8 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"uuid"
 
-	"github.com/google/uuid"
 	"golang.org/x/sys/unix"
 
 	"github.com/streamgate/streamgate/internal/fault"
@@ -50,7 +50,7 @@ func (f *folder) Put(ctx context.Context, name string, body io.ReaderAt, size in
 	if err := f.root.MkdirAll(unfinished, 0o700); err != nil {
 		return f.fault(op, err)
 	}
-	temporary := path.Join(unfinished, uuid.NewString())
+	temporary := path.Join(unfinished, uuid.New().String())
 	file, err := f.root.OpenFile(temporary, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600)
 	if err != nil {
 		return f.fault(op, err)

@@ -167,8 +167,7 @@ func verdict(ctx context.Context, why, err error, j Job, cpu time.Duration, said
 		return fault.As(op, fault.Unavailable, context.Cause(ctx))
 	}
 	f := &Failure{Tool: j.Tool, Code: -1, Stderr: said}
-	var exit *exec.ExitError
-	if !errors.As(err, &exit) {
+	if exit, ok := errors.AsType[*exec.ExitError](err); !ok {
 		if why == nil {
 			return fault.Wrap(op, err) // the writer of Job.Stdout failed
 		}

@@ -134,7 +134,7 @@ func fuzz(ctx context.Context, binary, dir string, t target, each time.Duration)
 	cmd.Env = append(os.Environ(), "GOMEMLIMIT="+memLimit)
 	var out bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &out
-	if err := cmd.Run(); err != nil && !overtime(out.Bytes()) {
+	if err := cmd.Run(); err != nil {
 		return fmt.Errorf("%w\n%s", err, out.Bytes())
 	}
 	usage, ok := cmd.ProcessState.SysUsage().(*syscall.Rusage)
@@ -151,13 +151,6 @@ func fuzz(ctx context.Context, binary, dir string, t target, each time.Duration)
 		return fmt.Errorf("only %d executions, want at least %d", tried, least)
 	}
 	return nil
-}
-
-// overtime reports whether a target failed only because its time was up, which the engine reports
-// as a failure now and then (golang/go#75804, until Go 1.27). Failing inputs are reported
-// differently.
-func overtime(out []byte) bool {
-	return regexp.MustCompile(`(?m)^--- FAIL: \S+ \([0-9.]+s\)\n\s+context deadline exceeded\nFAIL\n`).Match(out)
 }
 
 // executions returns the last count printed by the engine.

@@ -2,7 +2,7 @@
 # Installs Versity S3 Gateway, an S3 server over a folder, into a cache directory and prints its path.
 set -eu
 
-VERSION=v1.8.0
+VERSION=v1.12.0
 
 bin="${STREAMGATE_TOOLS:-${XDG_CACHE_HOME:-$HOME/.cache}/streamgate}/versitygw-$VERSION"
 mkdir -p "$bin"

@@ -198,16 +198,16 @@ func (x *Customer) GetHistory() []*CustomerEntry {
 type CustomerDiagnosis struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The first of these that applies:
-	//   - payment_failed: a membership's last payment is past due or unpaid.
-	//   - unclaimed, arriving, not_arrived, refunded, disputed, expired, ended: why they have no valid pass.
-	//   - stranded: their passkey belongs to an earlier domain.
-	//   - seats_taken, pass_elsewhere, site_not_allowed, rule_changed, expired, ended: why they were refused or cut off in
-	//     the last seven days. That does not count if the wallet was admitted afterwards, or if they then paid, or got,
-	//     moved or recovered a pass. With pass_elsewhere, they signed in with a wallet of theirs that does not have the
-	//     pass.
-	//   - unclaimed, arriving, not_arrived: they have a valid pass, and are owed another.
-	//   - no_pass: they were refused, and none of their passes opens that video.
-	//   - none: nothing of this kind is known.
+	// - payment_failed: a membership's last payment is past due or unpaid.
+	// - unclaimed, arriving, not_arrived, refunded, disputed, expired, ended: why they have no valid pass.
+	// - stranded: their passkey belongs to an earlier domain.
+	// - seats_taken, pass_elsewhere, site_not_allowed, rule_changed, expired, ended: why they were refused or cut off in
+	//   the last seven days. That does not count if the wallet was admitted afterwards, or if they then paid, or got,
+	//   moved or recovered a pass. With pass_elsewhere, they signed in with a wallet of theirs that does not have the
+	//   pass.
+	// - unclaimed, arriving, not_arrived: they have a valid pass, and are owed another.
+	// - no_pass: they were refused, and none of their passes opens that video.
+	// - none: nothing of this kind is known.
 	Cause string `protobuf:"bytes,1,opt,name=cause,proto3" json:"cause,omitempty"`
 	// When the payment was due, the pass expired or the customer was kept out.
 	Time     *timestamppb.Timestamp `protobuf:"bytes,2,opt,name=time,proto3,oneof" json:"time,omitempty"`

@@ -204,12 +204,12 @@ type TraceMatch struct {
 	// Id of the customer who has the wallet.
 	Customer *string `protobuf:"bytes,7,opt,name=customer,proto3,oneof" json:"customer,omitempty"`
 	// Why the wallet may be somebody else's than the buyer's:
-	//   - link_replaced: the order's link was replaced after the wallet had its pass, as after a theft.
-	//   - recovered: the pass was recovered by email, from this wallet or into it.
-	//   - address_changed: the order got another email address after the wallet had its pass, so a stranger at the first
-	//     one may have claimed it. Release 0.5 did not record this.
-	//   - several_buyers: it has had the passes of different buyers.
-	//   - moved_here: the pass was moved into it, and it has claimed none itself.
+	// - link_replaced: the order's link was replaced after the wallet had its pass, as after a theft.
+	// - recovered: the pass was recovered by email, from this wallet or into it.
+	// - address_changed: the order got another email address after the wallet had its pass, so a stranger at the first
+	//   one may have claimed it. Release 0.5 did not record this.
+	// - several_buyers: it has had the passes of different buyers.
+	// - moved_here: the pass was moved into it, and it has claimed none itself.
 	Doubt *string `protobuf:"bytes,8,opt,name=doubt,proto3,oneof" json:"doubt,omitempty"`
 	// Sentences about the wallet as a whole.
 	Detail *string `protobuf:"bytes,9,opt,name=detail,proto3,oneof" json:"detail,omitempty"`

@@ -40,8 +40,7 @@ func main() {
 	} else {
 		err = inside(flag.Arg(0), *data, *user, flag.Args()[1:])
 	}
-	var exit *exec.ExitError
-	if errors.As(err, &exit) {
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
 		os.Exit(exit.ExitCode())
 	}
 	if err != nil {
