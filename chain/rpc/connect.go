@@ -13,7 +13,8 @@ import (
 // newHTTPClient returns the client for the provider's HTTP address, with its transport.
 func (c *Client) newHTTPClient() (*http.Transport, *http.Client) {
 	transport := &http.Transport{MaxIdleConnsPerHost: 16, IdleConnTimeout: 90 * time.Second, Proxy: http.ProxyFromEnvironment,
-		ForceAttemptHTTP2: true, DisableCompression: isLocal(c.provider.HTTP)}
+		ForceAttemptHTTP2: true, DisableCompression: isLocal(c.provider.HTTP),
+		HTTP2: &http.HTTP2Config{MaxReadFrameSize: 16 << 10}} // the minimum, so that a long answer does not hold up the head
 	client := &http.Client{Transport: limitedTransport{transport}}
 
 	if guard := c.chain.Guard; guard != nil {

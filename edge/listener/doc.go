@@ -27,15 +27,15 @@
 // crypto/tls splits each 16 KiB frame into two records, whose system calls would take half of the CPU time over HTTP/2.
 // With batching, 64 frames take 17 writes instead of 128.
 //
-// These alternatives were rejected. golang.org/x/net/http2: a second HTTP/2 server, soon a wrapper around net/http. A
-// writer goroutine: a context switch per frame, and unbounded buffering. Kernel TLS: crypto/tls lacks it.
+// These alternatives were rejected. golang.org/x/net/http2: a wrapper around net/http. A writer goroutine: a context
+// switch per frame, and unbounded buffering. Kernel TLS: crypto/tls lacks it.
 //
 // docs/decisions/0020 says how much data can escape a revocation because of these two.
 //
 // # Keys and playlists are sent before segments
 //
-// Over HTTP/3, playlists and keys get the highest urgency (RFC 9218); segments keep the client's. net/http has no
-// priorities, so over HTTP/2 at most four segments per connection are written at once, each for at most a second.
+// Over HTTP/3, playlists and keys get the highest urgency (RFC 9218); segments keep the client's. net/http lets no
+// handler set one, so over HTTP/2 at most four segments per connection are written at once, each for at most a second.
 //
 // A key that queues behind segments stalls playback.
 //

@@ -171,6 +171,8 @@ func (l *Listener) Serve(ctx context.Context, h http.Handler) error {
 		MaxHeaderBytes: limits.headerBytes, BaseContext: func(net.Listener) context.Context { return serving },
 		ConnContext: l.withWriteSlots, ConnState: func(c net.Conn, s http.ConnState) { l.Open.noteTCP(c, s); unused.note(c, s) },
 		ErrorLog: zap.NewStdLog(l.Log.WithOptions(zap.IncreaseLevel(zap.ErrorLevel))), // clients cause failed handshakes, so they are not logged as errors
+		// A page gives keys the priority of segments, so they could wait for every earlier one.
+		DisableClientPriority: true,
 		// WriteByteTimeout drops a connection whose client takes no byte at all, because a reset
 		// of its streams would not arrive.
 		HTTP2: &http.HTTP2Config{MaxConcurrentStreams: maxStreams, SendPingTimeout: pingAfter, PingTimeout: pingTimeout, WriteByteTimeout: pingTimeout,

@@ -8,9 +8,9 @@ import (
 )
 
 const (
-	// maxWriters is how many segments are written to one HTTP/2 connection at a time. net/http
-	// does not prioritize streams, so a key waits until some 16 KiB of each of these segments are
-	// sent. Without the limit, there could be 256 of them.
+	// maxWriters is how many segments are written to one HTTP/2 connection at a time. Streams
+	// take turns, so a key waits until some 16 KiB of each of these segments are sent.
+	// Without the limit, there could be 256 of them.
 	maxWriters = 4
 	// slotTimeout is how long a write may hold its slot. After that, the viewer has probably
 	// stopped reading just this response.

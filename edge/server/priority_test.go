@@ -109,6 +109,7 @@ func (h *harness) slowClient(t *testing.T, protocol string) (http.RoundTripper, 
 		}
 		return &slowConn{conn, &received}, conn.(*net.TCPConn).SetReadBuffer(64 << 10)
 	}}
+	tr.HTTP2 = &http.HTTP2Config{MaxReadFrameSize: 16 << 10} // as in browsers
 	t.Cleanup(tr.CloseIdleConnections)
 	return tr, received.Load
 }
@@ -131,6 +132,9 @@ func TestKeysAndPlaylistsOvertakeSegments(t *testing.T) {
 				req, err := http.NewRequestWithContext(ctx, http.MethodGet, h.url+play(path), nil)
 				if err != nil {
 					return nil, err
+				}
+				if protocol == "h2" {
+					req.Header.Set("Priority", "u=4") // the same for every request, and not incremental
 				}
 				return c.RoundTrip(req)
 			}

@@ -60,6 +60,8 @@ func New(cfg Config) (*Client, error) {
 		ForceAttemptHTTP2: true, TLSHandshakeTimeout: 10 * time.Second, IdleConnTimeout: time.Minute,
 		ResponseHeaderTimeout: callTimeout, Proxy: http.ProxyFromEnvironment,
 		TLSClientConfig: &tls.Config{MinVersion: tls.VersionTLS12},
+		// Only whole frames can be read, so larger ones would look like a stall on a slow connection.
+		HTTP2: &http.HTTP2Config{MaxReadFrameSize: 16 << 10},
 	}
 	if cfg.CAFile != "" {
 		pem, err := textfile.ReadFile(cfg.CAFile)
@@ -178,8 +180,7 @@ func (e *UnreachableError) Unwrap() error { return e.Err }
 func (c *Client) do(req *http.Request) (*http.Response, error) {
 	resp, err := c.http.Do(req)
 	if err != nil {
-		var call *url.Error
-		if errors.As(err, &call) { // leave out its URL: it may have a ticket in it, and is long
+		if call, ok := errors.AsType[*url.Error](err); ok { // leave out its URL: it may have a ticket in it, and is long
 			err = call.Err
 		}
 		return nil, fault.As("internal/client.Call", fault.Unavailable, &UnreachableError{Server: req.URL.Scheme + "://" + req.URL.Host, CAFile: c.caFile, Err: err})

@@ -16,6 +16,7 @@ import (
 	"github.com/quic-go/quic-go/http3"
 
 	"github.com/streamgate/streamgate/test/bench/edge/lines"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 const (
@@ -49,7 +50,7 @@ func dial(o order) (clients []*http.Client, way *lines.Lines, shut func(), err e
 	case o.Proto == "h2":
 		for i := range o.Conns {
 			from := &net.Dialer{LocalAddr: &net.TCPAddr{IP: address(i)}}
-			clients = append(clients, &http.Client{Transport: &http.Transport{TLSClientConfig: trust, ForceAttemptHTTP2: true, MaxConnsPerHost: 1, DialContext: from.DialContext}})
+			clients = append(clients, &http.Client{Transport: &http.Transport{TLSClientConfig: trust, ForceAttemptHTTP2: true, HTTP2: harness.BrowserHTTP2(), MaxConnsPerHost: 1, DialContext: from.DialContext}})
 		}
 		return clients, nil, func() {
 			for _, c := range clients {

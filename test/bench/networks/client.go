@@ -12,6 +12,7 @@ import (
 	"github.com/quic-go/quic-go"
 	"github.com/quic-go/quic-go/http3"
 
+	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/distant"
 	"github.com/streamgate/streamgate/test/harness/netlab"
 	"github.com/streamgate/streamgate/test/harness/viewer"
@@ -65,7 +66,7 @@ func (s *servers) overTCP(ctx context.Context, c *client, home distant.Home, all
 	}
 
 	dial := func(context.Context, string, string) (net.Conn, error) { return conn, nil }
-	c.HTTP = &http.Client{Transport: &http.Transport{TLSClientConfig: s.TLS(), ForceAttemptHTTP2: true, DialContext: dial}}
+	c.HTTP = &http.Client{Transport: &http.Transport{TLSClientConfig: s.TLS(), ForceAttemptHTTP2: true, HTTP2: harness.BrowserHTTP2(), DialContext: dial}}
 	c.close = func() { conn.Close() }
 	if err := c.Served(ctx, c.session.HLS); err != nil {
 		return err
