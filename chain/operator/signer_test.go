@@ -19,7 +19,8 @@ func TestKeyFromKeystoreNeedsThePassword(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	file, err := keystore.EncryptKey(&keystore.Key{Address: common.Address(k.Address()), PrivateKey: private}, "open", keystore.LightScryptN, keystore.LightScryptP)
+	stored := &keystore.Key{Address: common.Address(k.Address()), PrivateKey: private}
+	file, err := keystore.EncryptKey(stored, "open", keystore.LightScryptN, keystore.LightScryptP)
 	if err != nil {
 		t.Fatal(err)
 	}

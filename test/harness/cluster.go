@@ -58,7 +58,7 @@ func (c *Cluster) Trust(caFile string) error {
 	}
 	c.CA, c.pool = caFile, x509.NewCertPool()
 	c.pool.AppendCertsFromPEM(pem)
-	c.http = &http.Client{Transport: &http.Transport{TLSClientConfig: c.TLS(), ForceAttemptHTTP2: true, HTTP2: BrowserHTTP2()}}
+	c.http = &http.Client{Transport: BrowserTransport(c.TLS())}
 	return nil
 }
 

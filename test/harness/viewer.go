@@ -2,6 +2,7 @@ package harness
 
 import (
 	"context"
+	"crypto/tls"
 	"errors"
 	"net/http"
 	"testing"
@@ -21,8 +22,10 @@ type (
 	Answer    = viewer.Answer
 )
 
-// BrowserHTTP2 returns the settings with which Go's client takes frames of 16 KiB, as browsers do, instead of 1 MiB.
-func BrowserHTTP2() *http.HTTP2Config { return &http.HTTP2Config{MaxReadFrameSize: 16 << 10} }
+// BrowserTransport returns an HTTP/2 transport that takes frames of 16 KiB, as browsers do. Go's default is 1 MiB.
+func BrowserTransport(trust *tls.Config) *http.Transport {
+	return &http.Transport{TLSClientConfig: trust, ForceAttemptHTTP2: true, HTTP2: &http.HTTP2Config{MaxReadFrameSize: 16 << 10}}
+}
 
 // Viewer returns a viewer client that shares the demo's HTTP/2 connections.
 func (c *Cluster) Viewer() viewer.Client { return viewer.Client{HTTP: c.HTTP(), ChainID: c.ChainID} }
@@ -30,7 +33,7 @@ func (c *Cluster) Viewer() viewer.Client { return viewer.Client{HTTP: c.HTTP(), 
 // NewViewer returns a viewer client with its own connections, so it inherits none to an edge that
 // has been killed. The caller closes its idle connections.
 func (c *Cluster) NewViewer() viewer.Client {
-	transport := &http.Transport{TLSClientConfig: c.TLS(), ForceAttemptHTTP2: true, HTTP2: BrowserHTTP2()}
+	transport := BrowserTransport(c.TLS())
 	return viewer.Client{HTTP: &http.Client{Transport: transport, Timeout: wait.HangBound}, ChainID: c.ChainID}
 }
 

@@ -59,5 +59,7 @@ func connection(proto string, trust *tls.Config, window uint64) http.RoundTrippe
 		q := &quic.Config{InitialStreamReceiveWindow: window, MaxStreamReceiveWindow: window, KeepAlivePeriod: 10 * time.Second}
 		return &http3.Transport{TLSClientConfig: trust, QUICConfig: q}
 	}
-	return &http.Transport{TLSClientConfig: trust, ForceAttemptHTTP2: true, HTTP2: harness.BrowserHTTP2(), ResponseHeaderTimeout: headersWithin}
+	transport := harness.BrowserTransport(trust)
+	transport.ResponseHeaderTimeout = headersWithin
+	return transport
 }

@@ -50,7 +50,9 @@ func dial(o order) (clients []*http.Client, way *lines.Lines, shut func(), err e
 	case o.Proto == "h2":
 		for i := range o.Conns {
 			from := &net.Dialer{LocalAddr: &net.TCPAddr{IP: address(i)}}
-			clients = append(clients, &http.Client{Transport: &http.Transport{TLSClientConfig: trust, ForceAttemptHTTP2: true, HTTP2: harness.BrowserHTTP2(), MaxConnsPerHost: 1, DialContext: from.DialContext}})
+			transport := harness.BrowserTransport(trust)
+			transport.MaxConnsPerHost, transport.DialContext = 1, from.DialContext
+			clients = append(clients, &http.Client{Transport: transport})
 		}
 		return clients, nil, func() {
 			for _, c := range clients {

@@ -143,7 +143,8 @@ func (s *stage) goLive(ctx context.Context) error {
 
 // beside returns a viewer next to an edge.
 func (s *stage) beside(edge *harness.Node) viewer.Client {
-	transport := &http.Transport{TLSClientConfig: s.TLS(), ForceAttemptHTTP2: true, HTTP2: harness.BrowserHTTP2(), DialContext: edge.Program.Host.Dial}
+	transport := harness.BrowserTransport(s.TLS())
+	transport.DialContext = edge.Program.Host.Dial
 	return viewer.Client{HTTP: &http.Client{Transport: transport}}
 }
 

@@ -65,8 +65,9 @@ func (s *servers) overTCP(ctx context.Context, c *client, home distant.Home, all
 		return err
 	}
 
-	dial := func(context.Context, string, string) (net.Conn, error) { return conn, nil }
-	c.HTTP = &http.Client{Transport: &http.Transport{TLSClientConfig: s.TLS(), ForceAttemptHTTP2: true, HTTP2: harness.BrowserHTTP2(), DialContext: dial}}
+	transport := harness.BrowserTransport(s.TLS())
+	transport.DialContext = func(context.Context, string, string) (net.Conn, error) { return conn, nil }
+	c.HTTP = &http.Client{Transport: transport}
 	c.close = func() { conn.Close() }
 	if err := c.Served(ctx, c.session.HLS); err != nil {
 		return err

@@ -50,7 +50,8 @@ func newCrowd(ctx context.Context, n *nodes, trust *tls.Config) (*crowd, error) 
 	c := &crowd{nodes: n, trust: trust, tokens: make([]string, wallets)}
 	for w := range wallets {
 		for e := range edgeNames() {
-			tr := &http.Transport{TLSClientConfig: trust, ForceAttemptHTTP2: true, HTTP2: harness.BrowserHTTP2(), ResponseHeaderTimeout: answerWithin, TLSHandshakeTimeout: answerWithin}
+			tr := harness.BrowserTransport(trust)
+			tr.ResponseHeaderTimeout, tr.TLSHandshakeTimeout = answerWithin, answerWithin
 			c.viewers = append(c.viewers, &player{crowd: c, wallet: w, edge: e, client: viewer.Client{HTTP: &http.Client{Transport: tr, CheckRedirect: stay}, ChainID: harness.ChainID}})
 		}
 	}

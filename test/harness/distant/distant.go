@@ -175,7 +175,8 @@ func (c *Cluster) ColdStart(ctx context.Context, congestion netlab.Congestion, n
 
 // ViewerAt returns a viewer with an HTTP/2 connection of their own.
 func (c *Cluster) ViewerAt(h netlab.Host) viewer.Client {
-	transport := &http.Transport{TLSClientConfig: c.TLS(), ForceAttemptHTTP2: true, HTTP2: harness.BrowserHTTP2(), DialContext: h.Dial}
+	transport := harness.BrowserTransport(c.TLS())
+	transport.DialContext = h.Dial
 	return viewer.Client{ChainID: harness.ChainID, HTTP: &http.Client{Transport: transport}}
 }
 

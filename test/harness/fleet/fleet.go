@@ -187,8 +187,10 @@ func (f *Fleet) Edges() []*harness.Node { return f.Nodes[slices.Index(f.Nodes, f
 func (f *Fleet) Client(number int) viewer.Client {
 	from := &net.TCPAddr{IP: net.IPv4(127, 1+byte(number/250), byte(number%250)+1, 1)}
 	dial := net.Dialer{LocalAddr: from, Timeout: answerTimeout}
-	return viewer.Client{ChainID: harness.ChainID, HTTP: &http.Client{Transport: &http.Transport{TLSClientConfig: f.TLS(), ForceAttemptHTTP2: true, HTTP2: harness.BrowserHTTP2(),
-		DialContext: dial.DialContext, TLSHandshakeTimeout: answerTimeout, ResponseHeaderTimeout: answerTimeout}}}
+	transport := harness.BrowserTransport(f.TLS())
+	transport.DialContext = dial.DialContext
+	transport.TLSHandshakeTimeout, transport.ResponseHeaderTimeout = answerTimeout, answerTimeout
+	return viewer.Client{ChainID: harness.ChainID, HTTP: &http.Client{Transport: transport}}
 }
 
 // Close ends all processes and deletes their data.
