@@ -766,7 +766,7 @@ benchmarks:
     run: test/bench/cutoff/run.sh $FLAGS
 
   - name: bench-networks
-    about: a cold edge and the cut-off behind a lossy link, and goodput and fairness on viewers' connections; 20 minutes; FLAGS="-only cold,cutoff"
+    about: a cold edge and the cut-off behind a lossy link, and goodput and fairness on viewers' connections; 22 minutes; FLAGS="-only cold,cutoff"
     needs: [setup, build]
     run: |
       test/browser/install.sh
@@ -789,7 +789,7 @@ benchmarks:
     run: test/bench/run.sh cache $FLAGS
 
   - name: bench-playback
-    about: start, stalls, skips, a tunnel and a show in Chromium on viewers' connections, beside nginx; 35 minutes; FLAGS="-only show"
+    about: start, stalls, skips, a tunnel and a show in Chromium on viewers' connections, beside nginx; 27 minutes; FLAGS="-only show"
     needs: [setup, setup-web, build]
     run: |
       test/browser/install.sh

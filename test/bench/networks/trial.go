@@ -31,8 +31,8 @@ type trial struct {
 	traffic netlab.Traffic
 }
 
-// runTrials fills in the results. Each trial has a home to itself.
-func (b *bench) runTrials(ctx context.Context, trials []*trial) error {
+// runEach runs each trial once, in a home to itself, and fills in the results.
+func (b *bench) runEach(ctx context.Context, trials []*trial) error {
 	servers, err := b.startServers(ctx)
 	if err != nil {
 		return err
