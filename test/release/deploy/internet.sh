@@ -73,11 +73,15 @@ start_resolver() {
 	await 20 "$1" ip netns exec "$1" dig +time=1 +tries=1 "@$2" "$authority"
 }
 
-# self_sign FILE NAME makes a certificate for a name and those below it. It is also valid on a clock that is a year behind.
-self_sign() {
-	faketime -f -370d openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 410 -subj "/CN=$2" \
-		-addext "subjectAltName=DNS:$2,DNS:*.$2" -keyout "$top/$1.key" -out "$top/$1.pem" 2>/dev/null
+# certify FILE NAME FLAG... makes a certificate for a name and those below it. The flags of `openssl req` say who signs
+# it. It is also valid on a clock that is a year behind.
+certify() {
+	faketime -f -370d openssl req "${@:3}" -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 410 \
+		-addext "subjectAltName=DNS:$2,DNS:*.$2" -keyout "$top/$1.key" -out "$top/$1.pem" 2>"$top/openssl.log" ||
+		fail "making the certificate $1: $(cat "$top/openssl.log")"
 }
+
+self_sign() { certify "$1" "$2" -x509 -subj "/CN=$2"; }
 
 # start_authority starts Pebble. Afterwards, $roots has the CAs that browsers and machines trust.
 start_authority() {

@@ -28,7 +28,10 @@ PEBBLE=$(test/interop/acme/pebble.sh)
 export PEBBLE shared cache
 
 # isolated COMMAND... runs a command as the first process of new namespaces, without a network.
+# It has its own /dev/shm, where faketime names files after process IDs, which repeat in each namespace.
 isolated() {
 	unshare --mount --net --pid --fork --kill-child --mount-proc bash -euc '
-		mkdir -p /run/netns /etc/netns && mount -t tmpfs tmpfs /run/netns && mount -t tmpfs tmpfs /etc/netns && exec "$0" "$@"' "$@"
+		mkdir -p /run/netns /etc/netns
+		for folder in /run/netns /etc/netns /dev/shm; do mount -t tmpfs tmpfs $folder; done
+		exec "$0" "$@"' "$@"
 }

@@ -129,9 +129,7 @@ start_bucket() {
 certify_providers() {
 	self_sign providers-ca $providers
 	cat "$top/providers-ca.pem" >>"$roots"
-	faketime -f -370d openssl req -config /dev/null -CA "$top/providers-ca.pem" -CAkey "$top/providers-ca.key" \
-		-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 410 -subj "/CN=*.$providers" \
-		-addext "subjectAltName=DNS:$providers,DNS:*.$providers" -keyout "$top/providers.key" -out "$top/providers.pem" 2>/dev/null
+	certify providers $providers -config /dev/null -CA "$top/providers-ca.pem" -CAkey "$top/providers-ca.key" -subj "/CN=*.$providers"
 }
 
 # trust_in_browser puts the CAs into the database of a home folder, where Chromium looks for them.
