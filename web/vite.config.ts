@@ -102,7 +102,7 @@ function keepFirstSegment(): Plugin {
 
 /** Lets the minifier drop the log messages of hls.js, which the player never enables. They are 8 % of the script. */
 function withoutLogs(): Plugin {
-  const logCall = /^ +(?=(this|(this\.)?(hls\.)?logger)\.(log|info|warn|trace|debug)\()/gm;
+  const logCall = /^ +(?=(this|(this\.)?(hls\??\.)?logger)\??\.(log|info|warn|error|trace|debug)\()/gm;
   return {
     name: 'without-logs',
     apply: 'build',
