@@ -44,6 +44,16 @@ async function atLiveEdge(watch, within = timed ? 2 : 6) {
   await watch.page.locator('#live.on').waitFor({ state: 'attached' });
 }
 
+/** Selects an entry of the quality menu, and waits for a picture of this height. */
+async function chooseQuality(watch, entry, height) {
+  const video = watch.page.locator('video');
+  await video.hover();
+  await watch.press('settings');
+  await watch.page.locator('#quality').selectOption(entry);
+  await watch.page.keyboard.press('Escape');
+  await watch.page.waitForFunction(([v, h]) => v.videoHeight === h, [await video.elementHandle(), height]);
+}
+
 const interrupted = (watch) => watch.page.getByText('The show is interrupted.');
 
 test('a creator schedules, rehearses, pauses and ends a show in the studio, and schedules the next', async (t) => {
@@ -178,6 +188,29 @@ test('the next show of a series has its rule, and a show without a start time ca
   assert.deepEqual(studio.faults, []);
 });
 
+// On a busy machine, the player would stay with the small rendition.
+test('a show rises to its source without loading a segment again', { skip: !timed }, async (t) => {
+  const show = JSON.parse(command(demo, ['live', 'create', 'Rising', '--gate', '-', '--json'], '{"public":true}'));
+  const watch = new WatchPage(await browse(t));
+  startEncoder(t, show.rtmp, '854x480');
+  await watch.open(`${edge}/watch/${show.id}`);
+  await atLiveEdge(watch);
+  await chooseQuality(watch, { label: '360p' }, 360);
+
+  const loaded = { small: [], source: [] };
+  watch.page.on('response', (response) => {
+    const [, rendition, part] = /(small|source)\/part-(\d+)\.m4s/.exec(response.url()) ?? [];
+    loaded[rendition]?.push(Number(part));
+  });
+  await watch.awaitFrames(50);
+  await chooseQuality(watch, { index: 0 }, 480);
+
+  // The first part of the next segment may have been requested ahead.
+  const [lastSmall, firstSource] = [Math.max(...loaded.small), Math.min(...loaded.source)];
+  assert.ok(firstSource === lastSmall + 1 || firstSource === lastSmall, JSON.stringify(loaded));
+  assert.deepEqual(watch.faults, []);
+});
+
 test('a viewer follows a show through a sale, a pause and faults, without reloading', main, async (t) => {
   const { video, rtmp } = demo.live;
   const watch = await wait(t, `${edge}/watch/${video}`);
@@ -185,13 +218,7 @@ test('a viewer follows a show through a sale, a pause and faults, without reload
   const element = page.locator('video');
   const stop = startEncoder(t, rtmp, '854x480');
   await atLiveEdge(watch);
-  for (const quality of ['360p', '480p']) {
-    await element.hover();
-    await watch.press('settings');
-    await page.locator('#quality').selectOption({ label: quality });
-    await page.keyboard.press('Escape');
-    await page.waitForFunction(([v, q]) => `${v.videoHeight}p` === q, [await element.elementHandle(), quality]);
-  }
+  for (const height of [360, 480]) await chooseQuality(watch, { label: `${height}p` }, height);
   await element.hover();
   await check(page, 'playing');
 

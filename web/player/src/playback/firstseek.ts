@@ -1,6 +1,6 @@
 // WebKit on Linux plays with GStreamer. If it seeks while it decodes its first frame, the seek may never end, or the
 // page may freeze: https://bugs.webkit.org/show_bug.cgi?id=272975. hls.js does that for a start in the first segment.
-import Hls from 'hls.js';
+import { SwitchWithoutRepeat } from './network/switching';
 import { usesAppleWebKit } from './show';
 
 /** Media that begins within this many seconds is decoded without a seek. */
@@ -12,7 +12,7 @@ function decodesFirstFrame({ buffered, readyState }: HTMLMediaElement): boolean 
   return readyState < HTMLMediaElement.HAVE_CURRENT_DATA && buffered.length > 0 && buffered.start(0) < atBeginning;
 }
 
-export class SeekAfterFirstFrame extends Hls.DefaultConfig.streamController {
+export class SeekAfterFirstFrame extends SwitchWithoutRepeat {
   protected override seekToStartPos(): void {
     const { media } = this;
     const seek = (): void => super.seekToStartPos();

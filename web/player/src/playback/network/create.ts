@@ -7,6 +7,7 @@ import type { Requests } from '../loader';
 import { PartAwareAbr } from '../partrate';
 import { withoutOtherEdges } from '../prefetch';
 import { SeekKeys, windowOf } from './seeks';
+import { SwitchWithoutRepeat } from './switching';
 
 /** `route` maps each URL to the edge in use. `start` is in seconds; in a show, 0 means the live edge. */
 export function createHls(
@@ -26,7 +27,7 @@ export function createHls(
   const hls = new Hls({
     ...config,
     abrController: PartAwareAbr,
-    ...(usesGStreamer(navigator.userAgent) && { streamController: SeekAfterFirstFrame }),
+    streamController: usesGStreamer(navigator.userAgent) ? SeekAfterFirstFrame : SwitchWithoutRepeat,
     // biome-ignore lint/complexity/useArrowFunction: hls.js calls it with new.
     loader: function (c: HlsConfig): Loader<LoaderContext> {
       return requests.loader(() => new Own(c));
