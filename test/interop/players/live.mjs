@@ -45,7 +45,7 @@ async function until(read, holds, seconds = patience) {
 }
 
 async function followInShaka(browser, url) {
-  const player = new WebPlayer(await browser.context.newPage(), 'Shaka 5.2');
+  const player = new WebPlayer(await browser.context.newPage(), 'Shaka 5.3');
   let [parts, reached] = [0, 0];
   player.page.on('response', (r) => (parts += r.ok() && r.url().includes('/part-')));
   await player.play(url);

@@ -89,7 +89,10 @@ async function moves(demo, login) {
     await player.play(url);
     await player.until((s) => s.time > 1, wait);
     await player.choose(0);
-    const low = await player.until((s) => s.height === 240, wait);
+    // The picture on screen may be this low already, so the player must also go on. And Shaka hangs if the next choice
+    // follows at once.
+    const chosenAt = (await player.seen()).time;
+    const low = await player.until((s) => s.height === 240 && s.time > chosenAt + 1, wait);
     await player.choose(1);
     await player.seek(late - 8);
     const sought = await player.until((s) => s.time > late - 8 && s.height === 360, wait);

@@ -23,7 +23,7 @@ export const webPlayers = {
   'hls.js 1.4': hlsjs('hls-1.4'),
   // It asks a dead edge for a key again and again.
   'hls.js 0.14': { ...hlsjs('hls-0.14'), stays: true },
-  'Shaka 5.2': {
+  'Shaka 5.3': {
     script: 'shaka-player/dist/shaka-player.compiled.js',
     start: async (url) => {
       window.shaka.polyfill.installAll();
