@@ -766,7 +766,7 @@ benchmarks:
     run: test/bench/cutoff/run.sh $FLAGS
 
   - name: bench-networks
-    about: a cold edge and the cut-off behind a lossy link, and goodput and fairness on viewers' connections; 22 minutes; FLAGS="-only cold,cutoff"
+    about: a cold edge and the cut-off behind a lossy link, and goodput and fairness on viewers' connections; 20 minutes; FLAGS="-only cold,cutoff"
     needs: [setup, build]
     run: |
       test/browser/install.sh

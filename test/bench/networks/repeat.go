@@ -32,8 +32,8 @@ func (b *bench) runTrials(ctx context.Context, trials []*trial) error {
 	return nil
 }
 
-// isErratic reports whether one run varies too much to be held against a target. A long burst of losses also takes
-// the sender's probes, whose timeout doubles each time. Behind a policer, chance decides which flow gets ahead.
+// isErratic reports whether a trial has a target that a single run can miss by chance. Results vary that much with
+// long bursts of loss, and behind a policer.
 func (t *trial) isErratic() bool {
 	hasTarget := slices.Contains(t.senders, ours) || slices.Contains(t.senders, tcpBBR)
 	return hasTarget && (t.line.Burst >= 5 || t.line.Policer > 0)

@@ -89,8 +89,8 @@ async function moves(demo, login) {
     await player.play(url);
     await player.until((s) => s.time > 1, wait);
     await player.choose(0);
-    // The picture on screen may be this low already, so the player must also go on. And Shaka hangs if the next choice
-    // follows at once.
+    // The player may already show 240p, so also wait for a second of playback. Shaka hangs if the next change of
+    // quality follows at once.
     const chosenAt = (await player.seen()).time;
     const low = await player.until((s) => s.height === 240 && s.time > chosenAt + 1, wait);
     await player.choose(1);
