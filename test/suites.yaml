@@ -754,10 +754,11 @@ suites:
     run: SOAK=${T:-10m} go test -count=1 -timeout 0 -v ./test/faults/soak
 
   - name: fuzz
-    about: run every fuzz target for T=60s; ONLY=chain/login/siwe for some of them
+    about: run every fuzz target for T=60s, which takes two hours; ONLY=chain/login/siwe for some of them
     tier: test-release
     once: true
-    run: go run ./test/faults/fuzz -t ${T:-60s} -only "${ONLY:-.}"
+    each: go run ./test/faults/fuzz -list -only "${ONLY:-.}"
+    run: go run ./test/faults/fuzz -t ${T:-60s} -only "${ONLY:-.}" $EACH
 
 benchmarks:
   - name: bench-cutoff

@@ -1,4 +1,4 @@
-// Command fuzz runs every fuzz target of the module for a while, each in its own process. It fails
+// Command fuzz runs every fuzz target of the named packages for a while, each in its own process. It fails
 // if an input crashes a target or needs too much memory, because input from strangers must not
 // exhaust a node.
 package main
@@ -16,6 +16,7 @@ import (
 	"os/signal"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -44,24 +45,38 @@ type target struct{ folder, name string }
 func main() {
 	each := flag.Duration("t", time.Minute, "time per target")
 	only := flag.String("only", ".", "only targets whose package and name match this regular expression")
+	list := flag.Bool("list", false, "print the packages that have such targets, and run nothing")
 	flag.Parse()
+	packages := flag.Args()
+	if len(packages) == 0 {
+		packages = []string{"./..."}
+	}
+
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	if err := run(ctx, *each, *only); err != nil {
+	targets, err := find(ctx, packages, *only)
+	switch {
+	case err != nil:
+	case *list:
+		printPackages(targets)
+	default:
+		err = run(ctx, targets, *each)
+	}
+	if err != nil {
 		fmt.Fprintln(os.Stderr, "fuzz:", err)
 		os.Exit(1)
 	}
 }
 
-func run(ctx context.Context, each time.Duration, only string) error {
-	match, err := regexp.Compile(only)
-	if err != nil {
-		return err
+func printPackages(targets []target) {
+	var folders []string
+	for _, t := range targets {
+		folders = append(folders, t.folder)
 	}
-	targets, err := find(ctx, match)
-	if err != nil || len(targets) == 0 {
-		return errors.Join(err, fmt.Errorf("%d targets match %q", len(targets), only))
-	}
+	fmt.Println(strings.Join(slices.Compact(folders), "\n"))
+}
+
+func run(ctx context.Context, targets []target, each time.Duration) error {
 	dir, err := os.MkdirTemp("", "streamgate-fuzz-")
 	if err != nil {
 		return err
@@ -93,9 +108,14 @@ func run(ctx context.Context, each time.Duration, only string) error {
 	return nil
 }
 
-// find lists the fuzz targets of all packages.
-func find(ctx context.Context, match *regexp.Regexp) ([]target, error) {
-	out, err := exec.CommandContext(ctx, "go", "list", "-f", "{{$d := .Dir}}{{range .TestGoFiles}}{{$d}}/{{.}}\n{{end}}{{range .XTestGoFiles}}{{$d}}/{{.}}\n{{end}}", "./...").Output()
+// find lists the fuzz targets of the packages whose folder and name match a regular expression.
+func find(ctx context.Context, packages []string, only string) ([]target, error) {
+	match, err := regexp.Compile(only)
+	if err != nil {
+		return nil, err
+	}
+	const testFiles = "{{$d := .Dir}}{{range .TestGoFiles}}{{$d}}/{{.}}\n{{end}}{{range .XTestGoFiles}}{{$d}}/{{.}}\n{{end}}"
+	out, err := exec.CommandContext(ctx, "go", append([]string{"list", "-f", testFiles}, packages...)...).Output()
 	if err != nil {
 		return nil, err
 	}
@@ -120,6 +140,9 @@ func find(ctx context.Context, match *regexp.Regexp) ([]target, error) {
 				all = append(all, t)
 			}
 		}
+	}
+	if len(all) == 0 {
+		return nil, fmt.Errorf("no target matches %q", only)
 	}
 	return all, nil
 }
