@@ -1,10 +1,12 @@
 package prefetch
 
 import (
+	"cmp"
 	"context"
 	"math"
 	"time"
 
+	"golang.org/x/sync/errgroup"
 	"golang.org/x/sync/semaphore"
 	"golang.org/x/time/rate"
 
@@ -12,8 +14,10 @@ import (
 )
 
 const (
-	// maxKeeping limits the fetches of fallbacks on an edge. Each video has one at a time, so they take turns.
+	// maxKeeping limits the fetches of fallbacks on an edge. Videos take turns.
 	maxKeeping = 8
+	// maxKeepingPerVideo is more than one, because each fetch takes a round trip, however small its segment is.
+	maxKeepingPerVideo = 4
 	// roundTime ends a round, so that the next one follows viewers who have skipped or left.
 	roundTime = 30 * time.Second
 )
@@ -53,26 +57,30 @@ func (s *Prefetcher) keepFallback(ctx context.Context, video model.VideoID, from
 	}
 
 	f := s.cfg.Fallback
+	fetches, untilError := errgroup.WithContext(ctx) // an error must not cancel the more urgent fetches before it
+	fetches.SetLimit(maxKeepingPerVideo)
 	for _, b := range planFallback(m, from, f.horizon) {
 		if f.keeper.Kept(b) {
 			continue
 		}
-		if err := f.keep(ctx, b); err != nil {
-			return err
+		if err := f.budget.WaitN(untilError, int(b.Size)); err != nil {
+			return cmp.Or(fetches.Wait(), err)
 		}
-		s.metrics.fallback.Add(float64(b.Size))
+		fetches.Go(func() error { return s.keep(ctx, b) })
 	}
-	return nil
+	return fetches.Wait()
 }
 
-func (f *Fallback) keep(ctx context.Context, b model.Blob) error {
-	if err := f.budget.WaitN(ctx, int(b.Size)); err != nil {
-		return err
-	}
+func (s *Prefetcher) keep(ctx context.Context, b model.Blob) error {
+	f := s.cfg.Fallback
 	if err := f.slots.Acquire(ctx, 1); err != nil {
 		return err
 	}
 	defer f.slots.Release(1)
 
-	return f.keeper.Keep(ctx, b)
+	if err := f.keeper.Keep(ctx, b); err != nil {
+		return err
+	}
+	s.metrics.fallback.Add(float64(b.Size))
+	return nil
 }

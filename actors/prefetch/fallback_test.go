@@ -2,9 +2,11 @@ package prefetch
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -80,34 +82,85 @@ func TestFallbackBeginsLateAndHasOneRoundAtATime(t *testing.T) {
 }
 
 // listedDisk lists the blobs that were kept. Every video is bilingual.
-type listedDisk []string
+type listedDisk struct {
+	roundTrip time.Duration // the time that a fetch takes
+	missing   string        // a blob that no node has
 
-func (d *listedDisk) Kept(b model.Blob) bool { return slices.Contains(*d, b.CID) }
+	mu   sync.Mutex
+	kept []string
+}
 
-func (d *listedDisk) Keep(_ context.Context, b model.Blob) error {
-	*d = append(*d, b.CID)
+func (d *listedDisk) Kept(b model.Blob) bool {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return slices.Contains(d.kept, b.CID)
+}
+
+func (d *listedDisk) Keep(ctx context.Context, b model.Blob) error {
+	if b.CID == d.missing {
+		return errMissing
+	}
+	select {
+	case <-time.After(d.roundTrip):
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.kept = append(d.kept, b.CID)
 	return nil
 }
+
+var errMissing = errors.New("missing")
 
 func (*listedDisk) Manifest(context.Context, model.VideoID) (*model.Manifest, error) {
 	return bilingual(), nil
 }
 
+func (d *listedDisk) prefetcher(bytesPerHour int64) *Prefetcher {
+	return &Prefetcher{
+		cfg:     Config{Fallback: NewFallback(d, time.Hour, bytesPerHour)},
+		ports:   Ports{Manifests: d},
+		metrics: NewMetrics(prometheus.NewRegistry()),
+	}
+}
+
 func TestFallbackKeepsToItsBudget(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		disk := &listedDisk{}
-		s := &Prefetcher{
-			cfg:     Config{Fallback: NewFallback(disk, time.Hour, 10_000)},
-			ports:   Ports{Manifests: disk},
-			metrics: NewMetrics(prometheus.NewRegistry()),
-		}
+		s := disk.prefetcher(10_000)
 
 		for _, want := range []int{10, 15} {
 			err := s.keepFallback(t.Context(), "video", []key{{"720p", 0}})
-			if err == nil || len(*disk) != want || (*disk)[want-1] != fmt.Sprint("240p/", want-1) {
-				t.Fatalf("kept %v, %v; want the first %d segments", *disk, err, want)
+			if err == nil || len(disk.kept) != want || !slices.Contains(disk.kept, fmt.Sprint("240p/", want-1)) {
+				t.Fatalf("kept %v, %v; want the first %d segments", disk.kept, err, want)
 			}
 			time.Sleep(30 * time.Minute)
+		}
+	})
+}
+
+// One segment at a time, a distant edge would gain only a few seconds of video each second.
+func TestFallbackOverlapsItsRoundTrips(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		disk := &listedDisk{roundTrip: 200 * time.Millisecond}
+		begun := time.Now()
+
+		err := disk.prefetcher(1<<30).keepFallback(t.Context(), "video", []key{{"720p", 0}, {"en", 0}})
+		if took := time.Since(begun); err != nil || len(disk.kept) != 200 || took != 10*time.Second {
+			t.Errorf("kept %d segments in %v, %v; want 200 in 10s", len(disk.kept), took, err)
+		}
+	})
+}
+
+func TestFallbackEndsItsRoundAtTheFirstError(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		disk := &listedDisk{roundTrip: 200 * time.Millisecond, missing: "240p/10"}
+
+		err := disk.prefetcher(1<<30).keepFallback(t.Context(), "video", []key{{"720p", 0}})
+		if !errors.Is(err, errMissing) || !slices.Contains(disk.kept, "240p/9") || slices.Contains(disk.kept, "240p/14") {
+			t.Errorf("kept %v, %v; want the segments before the missing one, at most three after it, and the cause", disk.kept, err)
 		}
 	})
 }

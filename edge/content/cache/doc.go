@@ -61,7 +61,7 @@
 //
 // The fallback is the smallest rendition of each video being watched, prefetched to disk for an outage of the origins
 // (docs/region-loss.md). It covers each viewer's position first, and then the start of the video. An edge starts
-// fetching it once a video has played there for 10 s, one segment at a time and at low priority.
+// fetching it once a video has played there for 10 s, four segments at a time and at low priority.
 //
 // The hourly budget, edge.fallback_bytes, accumulates for an hour while it is unused. If it runs out, videos take
 // turns, and the nearest segments come first.
