@@ -136,10 +136,14 @@ func unpack(l model.Login, w model.Wallet) (siwe.Message, []byte, error) {
 
 // cutText splits a text off b, whose first byte is its length. The text is empty if b is malformed.
 func cutText(b []byte) (string, []byte) {
-	if len(b) == 0 || len(b) < 1+int(b[0]) {
+	if len(b) == 0 {
 		return "", nil
 	}
-	return string(b[1 : 1+b[0]]), b[1+b[0]:]
+	end := 1 + int(b[0])
+	if len(b) < end {
+		return "", nil
+	}
+	return string(b[1:end]), b[end:]
 }
 
 // Config of a Checker. Zero values set no limits.

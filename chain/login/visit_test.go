@@ -104,3 +104,17 @@ func TestLinkNamesTheAccount(t *testing.T) {
 		}
 	}
 }
+
+func TestTextsOfALoginMayHaveTheLongestLengthThatFitsAByte(t *testing.T) {
+	m, link := signedLink(t, siwe.Link{Account: "ada", Until: now.Add(48 * time.Hour).Truncate(24 * time.Hour)})
+	video := model.VideoID(strings.Repeat("v", 255))
+	l, err := login.Visit{Video: video, Until: now.Add(time.Hour)}.Stamp(link, bytes.Repeat([]byte{9}, 32))
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	got, err := login.NewChecker(login.Config{Sites: true}).Check(l, m.Address, now)
+	if err != nil || got.Video != video {
+		t.Errorf("the login opens %q, %v; want the video with 255 letters", got.Video, err)
+	}
+}
