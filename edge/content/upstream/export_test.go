@@ -1,6 +1,9 @@
 package upstream
 
-import "time"
+import (
+	"net/http"
+	"time"
+)
 
 // SetMinHedgeDelay sets the minimum time to wait for a node before another one is asked too. No
 // call may be under way.
@@ -10,6 +13,11 @@ func (c *Client) SetMinHedgeDelay(d time.Duration) { c.minHedgeDelay = d }
 func (c *Client) ExtendTimeouts(d time.Duration) {
 	c.extraTime = d
 	c.Renew()
+}
+
+// StarvedTimeout returns how long a request for a segment may get nothing while another edge sends other things.
+func StarvedTimeout(r *http.Request) time.Duration {
+	return new(Client).timeouts(peerBlocks, r).Starved
 }
 
 // SetAvoidTime sets how long a node that failed is avoided. No call may be under way.

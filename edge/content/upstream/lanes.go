@@ -14,7 +14,7 @@ const (
 	// stallTimeout ends a response whose node stops sending. The stream of a show has news every second.
 	stallTimeout = 3 * time.Second
 	// starvedTimeout ends a response that gets nothing while its node sends others. queuedTimeout replaces it for
-	// requests that may have to wait for their turn at that node.
+	// requests that may have to wait for their turn at that node, or for the last byte of a block.
 	starvedTimeout = 10 * time.Second
 	queuedTimeout  = cache.MaxFillTime
 	// busyCallTimeout is for a small request while video arrives from the same origin. A full queue can drop its
@@ -105,20 +105,20 @@ func (c *Client) Renew() {
 // sendOnLane sends a request on the connections of its kind.
 func (c *Client) sendOnLane(t target, req *http.Request) (*http.Response, error) {
 	kind := trafficOf(t, req.URL.Path)
+	return c.lanes[kind].Load().Do(req, c.timeouts(kind, req))
+}
+
+func (c *Client) timeouts(kind traffic, req *http.Request) lane.Timeouts {
 	header, body, starved := attemptTimeout, stallTimeout, starvedTimeout
 	if kind == originEvents {
 		header = eventsTimeout
 	}
-	if kind == originEvents || kind == originBlocks || IsPrefetch(req) {
+	if kind == originEvents || kind == originBlocks || IsPrefetch(req) || isPromotion(req) {
 		starved = queuedTimeout
 	}
 	if kind == peerParts {
 		header, body, starved = partSilence, partSilence, partStarved
 	}
 
-	return c.lanes[kind].Load().Do(req, lane.Timeouts{
-		Header:  header + c.extraTime,
-		Body:    body + c.extraTime,
-		Starved: starved + c.extraTime,
-	})
+	return lane.Timeouts{Header: header + c.extraTime, Body: body + c.extraTime, Starved: starved + c.extraTime}
 }

@@ -11,14 +11,16 @@ import (
 	"github.com/streamgate/streamgate/edge/content/priority"
 )
 
-// A prefetch through another edge has the lowest urgency of RFC 9218.
-const priorityHeader, lowestUrgency = "Priority", "u=7"
+// A prefetch through another edge has the lowest urgency of RFC 9218, and its promotion the highest.
+const priorityHeader, lowestUrgency, highestUrgency = "Priority", "u=7", "u=0"
 
 // errGaveWay says that a prefetch was interrupted for a viewer, and can continue.
 var errGaveWay = errors.New("interrupted for a waiting viewer")
 
 // IsPrefetch reports whether no viewer waits for another edge's request.
 func IsPrefetch(r *http.Request) bool { return r.Header.Get(priorityHeader) == lowestUrgency }
+
+func isPromotion(r *http.Request) bool { return r.Header.Get(priorityHeader) == highestUrgency }
 
 // fetchInTurn is fetch with waiting viewers first. The edge that fetches from the origin keeps the order.
 func (c *Client) fetchInTurn(ctx context.Context, targets []target, b *block) (from target, remaining []target, err error) {
@@ -72,6 +74,7 @@ func (c *Client) promote(ctx context.Context, t target, b *block) error {
 	}
 	last := b.offset + b.leaf.Size - 1
 	req.Header.Set("Range", fmt.Sprintf("bytes=%d-%d", last, last))
+	req.Header.Set(priorityHeader, highestUrgency)
 
 	resp, err := c.do(t, req)
 	if err != nil {

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"testing"
 
+	"github.com/streamgate/streamgate/edge/content/cache"
 	"github.com/streamgate/streamgate/edge/content/lease"
 	"github.com/streamgate/streamgate/edge/content/priority"
 	"github.com/streamgate/streamgate/edge/content/upstream"
@@ -78,6 +79,9 @@ func TestAnotherEdgeLearnsThatAViewerWaitsForAPrefetch(t *testing.T) {
 	cluster := newCluster(t)
 	cluster.edgeAbove("edge-2", func(w http.ResponseWriter, r *http.Request) {
 		if !upstream.IsPrefetch(r) {
+			if limit := upstream.StarvedTimeout(r); limit < cache.MaxFillTime {
+				t.Errorf("the viewer waits only %v for the last byte, and the fetch may take %v", limit, cache.MaxFillTime)
+			}
 			promoted <- r.Header.Get("Range")
 			return
 		}

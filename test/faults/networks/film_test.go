@@ -66,8 +66,9 @@ func (w world) sellOnAFullLink(t *testing.T, l link) {
 
 	requested := time.Now()
 	var fetches errgroup.Group
-	for i := range 12 {
-		fetches.Go(func() error { return v.Served(ctx, s.URL(best.Segments[2*i].Path)) })
+	for _, n := range []int{0, 1, 2, 3, 4, 5, 10, 12, 14, 16, 18, 20} {
+		fetches.Go(func() error { return v.Served(ctx, s.URL(best.Segments[n].Path)) })
+		time.Sleep(100 * time.Millisecond) // so that the edge is already prefetching 1 to 5 when they are requested
 	}
 	time.Sleep(5 * time.Second) // all queues fill
 	w.checkSockets(t, l, w.OriginHost, w.EdgeHost)
