@@ -16,8 +16,8 @@ const (
 	retryEvery = 50 * time.Millisecond
 )
 
-// Patient returns a client that retries a request while the edge has no decision: the session is
-// suspended, or the edge is at capacity. Both happen briefly on a starved machine, and neither
+// Patient returns a client that retries a request while the edge has no decision: its chain is
+// stale, or the edge is at capacity. Both happen briefly on a starved machine, and neither
 // grants nor denies access. Every other answer, and every connection error, is returned at once.
 func (c Client) Patient() Client {
 	client := *c.HTTP
@@ -39,8 +39,7 @@ func (p patient) RoundTrip(req *http.Request) (*http.Response, error) {
 		if err != nil {
 			return nil, err
 		}
-		undecided := a.Problem == "chain-stale" || strings.Contains(a.Detail, "this edge is at capacity")
-		if !undecided || time.Now().After(until) || req.Body != nil && req.GetBody == nil {
+		if !isUndecided(a) || time.Now().After(until) || req.Body != nil && req.GetBody == nil {
 			resp.Body = io.NopCloser(bytes.NewReader(a.Body))
 			return resp, nil
 		}
@@ -56,6 +55,12 @@ func (p patient) RoundTrip(req *http.Request) (*http.Response, error) {
 			}
 		}
 	}
+}
+
+func isUndecided(a Answer) bool {
+	isSuspended := a.Problem == "chain-stale"
+	refusesNewViewers := strings.Contains(a.Detail, "(not ready: chain-stale)") || strings.Contains(a.Detail, "this edge is at capacity")
+	return isSuspended || refusesNewViewers
 }
 
 // CloseIdleConnections lets http.Client.CloseIdleConnections reach the wrapped transport.

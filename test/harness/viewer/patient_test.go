@@ -16,6 +16,7 @@ func TestPatientClientRetriesOnlyWhileTheEdgeHasNoDecision(t *testing.T) {
 		problem, detail string
 		want            int
 	}{
+		"stale":       {503, "unavailable", "this edge is not accepting new viewers (not ready: chain-stale): use https://other", 200},
 		"suspended":   {503, "chain-stale", "", 200},
 		"at capacity": {503, "unavailable", "this edge is at capacity", 200},
 		"draining":    {503, "unavailable", "this edge is draining", 503},
