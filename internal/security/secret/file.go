@@ -82,7 +82,7 @@ func parseLine(fields []string) (Secret, error) {
 // Encode is the inverse of Parse.
 func Encode(all []Secret) []byte {
 	var b bytes.Buffer
-	if len(all) == 1 && all[0].Made.IsZero() { // as made by hand, which older releases read too
+	if len(all) == 1 && all[0].isBare() { // as made by hand, which older releases read too
 		return []byte(hex.EncodeToString(all[0].value) + "\n")
 	}
 	b.WriteString("# The cluster's secrets: the first one signs, the others are accepted until the time after them.\n")
@@ -99,12 +99,14 @@ func Encode(all []Secret) []byte {
 				b.WriteString(" " + a.name + "=" + stamp(a.at))
 			}
 		}
-		if s.Login > 0 {
+		if s.Login != 0 {
 			b.WriteString(" " + loginAttr + "=" + s.Login.String())
 		}
 		b.WriteByte('\n')
 	}
 	return b.Bytes()
 }
+
+func (s Secret) isBare() bool { return s.Made.IsZero() && s.Retired.IsZero() && s.Login == 0 }
 
 func stamp(t time.Time) string { return t.UTC().Format(time.RFC3339Nano) }

@@ -150,6 +150,8 @@ func TestErrorsNeverContainASecret(t *testing.T) {
 
 func FuzzParse(f *testing.F) {
 	f.Add([]byte(oldest))
+	f.Add([]byte(oldest + " login=3h"))
+	f.Add([]byte(oldest + " retired=2026-12-20T10:00:00Z login=-3h"))
 	f.Add([]byte("# new first\n" + newest + " made=2026-12-20T12:00:00.5Z\n" + oldest + " 2026-12-21T10:00:00Z retired=2026-12-20T10:00:00Z login=13h later=x # old\n"))
 	f.Fuzz(func(t *testing.T, file []byte) {
 		all, err := Parse(file)
