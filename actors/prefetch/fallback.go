@@ -16,7 +16,7 @@ import (
 const (
 	// maxKeeping limits the fetches of fallbacks on an edge. Videos take turns.
 	maxKeeping = 8
-	// maxKeepingPerVideo is more than one, because each fetch takes a round trip, however small its segment is.
+	// maxKeepingPerVideo is more than one, because each fetch takes at least a round trip, however small its segment is.
 	maxKeepingPerVideo = 4
 	// roundTime ends a round, so that the next one follows viewers who have skipped or left.
 	roundTime = 30 * time.Second

@@ -39,7 +39,9 @@ func (p patient) RoundTrip(req *http.Request) (*http.Response, error) {
 		if err != nil {
 			return nil, err
 		}
-		if !isUndecided(a) || time.Now().After(until) || req.Body != nil && req.GetBody == nil {
+
+		canRepeat := req.Body == nil || req.GetBody != nil
+		if !isUndecided(a) || !canRepeat || time.Now().After(until) {
 			resp.Body = io.NopCloser(bytes.NewReader(a.Body))
 			return resp, nil
 		}
