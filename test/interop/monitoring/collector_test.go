@@ -79,6 +79,21 @@ func has(steps []span, name string) bool {
 	return slices.ContainsFunc(steps, func(s span) bool { return s.name == name })
 }
 
+// orphan finds a step whose parent is not among the steps.
+func orphan(steps []span) (span, bool) {
+	known := map[string]bool{}
+	for _, s := range steps {
+		known[s.id] = true
+	}
+
+	for _, s := range steps {
+		if s.parent != "" && !known[s.parent] {
+			return s, true
+		}
+	}
+	return span{}, false
+}
+
 // table shows a trace to people.
 func table(id string, steps []span) string {
 	var out strings.Builder

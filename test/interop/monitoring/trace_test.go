@@ -64,16 +64,17 @@ func TestOneTraceLeadsFromTheBlockToTheRefusedByte(t *testing.T) {
 		if id, trace, missing = received.with(steps...); len(missing) > 0 {
 			return fmt.Errorf("no trace has all steps. This one lacks %q:\n%s", missing, table(id, trace))
 		}
+		// Each node exports at its own times, so a step may arrive before its parent from another node.
+		if s, found := orphan(trace); found {
+			return fmt.Errorf("step %s of %s lacks its parent %q:\n%s", s.name, s.node, s.parent, table(id, trace))
+		}
 		return nil
 	})
 	t.Log(table(id, trace))
-	known := map[string]bool{}
+
 	for _, s := range trace {
-		known[s.id] = true
-	}
-	for _, s := range trace {
-		if s.end.Before(s.begin) || s.parent != "" && !known[s.parent] {
-			t.Errorf("step %s of %s: took %v, and its parent %q is missing", s.name, s.node, s.end.Sub(s.begin), s.parent)
+		if s.end.Before(s.begin) {
+			t.Errorf("step %s of %s took %v", s.name, s.node, s.end.Sub(s.begin))
 		}
 	}
 	if trace[0].name != "chain block seen" || trace[0].parent != "" {
