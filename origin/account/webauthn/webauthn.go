@@ -117,6 +117,12 @@ func credentialWith(id Bytes) protocol.PublicKeyCredential {
 	return protocol.PublicKeyCredential{Credential: named, RawID: id}
 }
 
+// ignoreBackupState keeps the library from refusing a passkey that says it is synced but cannot be. The signature is
+// checked against the raw bytes, which stay as they are.
+func ignoreBackupState(parsed *protocol.AuthenticatorData) {
+	parsed.Flags &^= protocol.FlagBackupState
+}
+
 // Register returns a passkey that was created on the studio's page, and uses up its challenge.
 func (v *Verifier) Register(ctx context.Context, r Registration) (Credential, error) {
 	const op = "origin/account/webauthn.Register"
@@ -134,9 +140,10 @@ func (v *Verifier) Register(ctx context.Context, r Registration) (Credential, er
 	object := &made.Response.AttestationObject
 	object.Format = string(protocol.AttestationFormatNone)
 	object.AttStatement = nil
+	ignoreBackupState(&object.AuthData)
 
 	challenge := made.Response.CollectedClientData.Challenge
-	_, err = made.Verify(challenge, v.domain, []string{v.cfg.URL}, nil, nil, protocol.TopOriginExplicitVerificationMode,
+	_, err = made.Verify(ctx, challenge, v.domain, []string{v.cfg.URL}, nil, nil, protocol.TopOriginExplicitVerificationMode,
 		allowFrames, needsVerification, needsPresence, nil, algorithms(), protocol.AttestationPolicy{}, protocol.SignaturePolicy{})
 	if err != nil {
 		return Credential{}, refusal(op, fault.Forbidden, err)
@@ -165,6 +172,8 @@ func (v *Verifier) Confirm(ctx context.Context, a Assertion, by Credential) erro
 	if err != nil {
 		return refusal(op, fault.Invalid, err)
 	}
+	ignoreBackupState(&signed.Response.AuthenticatorData)
+
 	// An edge may share the domain, and can fetch a challenge. Only the page's address tells its assertions from ours.
 	challenge := signed.Response.CollectedClientData.Challenge
 	err = signed.Verify(challenge, v.domain, "", []string{v.cfg.URL}, nil, nil, protocol.TopOriginExplicitVerificationMode,

@@ -49,6 +49,23 @@ func TestChallengeWorksForTenMinutesAtItsOrigin(t *testing.T) {
 	}
 }
 
+func TestContradictoryBackupFlagsLockNobodyOut(t *testing.T) {
+	const backedUpButNotEligible = 0x10
+
+	now := time.Unix(1e9, 0)
+	v := verifier(t, 1, &now)
+	p := webauthntest.New()
+	p.Flags = webauthntest.Present | webauthntest.Verified | backedUpButNotEligible
+
+	credential, err := v.Register(t.Context(), p.Create(page, v.Challenge()))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := v.Confirm(t.Context(), p.Get(page, v.Challenge()), credential); err != nil {
+		t.Error(err)
+	}
+}
+
 func FuzzForeignBytesSignNobodyIn(f *testing.F) {
 	now, p := time.Now(), webauthntest.New()
 	v := verifier(f, 1, &now)

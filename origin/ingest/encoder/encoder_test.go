@@ -38,7 +38,10 @@ func (client) SetWriteDeadline(time.Time) error { return nil }
 func message(kind uint8, body string) []byte {
 	var b bytes.Buffer
 	w := bytecounter.NewWriter(&b)
-	_ = rawmessage.NewWriter(w, w, false).Write(&rawmessage.Message{ChunkStreamID: 3, Type: kind, Body: []byte(body)})
+	out := rawmessage.Writer{BW: w, BCW: w}
+	out.Initialize()
+
+	_ = out.Write(&rawmessage.Message{ChunkStreamID: 3, Type: kind, Body: []byte(body)})
 	return b.Bytes()
 }
 

@@ -62,10 +62,14 @@ func Greet(raw net.Conn) (*Conn, error) {
 	if rc4, _, err := handshake.DoServer(counted, false); err != nil || rc4 != nil {
 		return nil, fault.New(op, fault.Invalid, "no RTMP handshake")
 	}
-	c.out = message.NewWriter(counted, counted.Writer, false)
-	c.in = rawmessage.NewReader(counted, counted.Reader, func(n uint32) error {
-		return c.out.Write(&message.Acknowledge{Value: n})
-	})
+
+	c.out = &message.Writer{BW: counted, BCW: counted.Writer}
+	c.out.Initialize()
+
+	acknowledge := func(n uint32) error { return c.out.Write(&message.Acknowledge{Value: n}) }
+	c.in = &rawmessage.Reader{BR: counted, BCR: counted.Reader, OnAckNeeded: acknowledge}
+	c.in.Initialize()
+
 	for { // until the budget is spent
 		m, err := c.read()
 		if err != nil {

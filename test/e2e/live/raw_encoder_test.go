@@ -94,7 +94,9 @@ func (s *stage) connect() *rawEncoder {
 	_, _, err = handshake.DoClient(conn, false, false)
 	noError(s.t, err, conn.SetReadDeadline(time.Now().Add(wait.HangBound)))
 	counted := bytecounter.NewWriter(conn)
-	e := &rawEncoder{conn: conn, out: rawmessage.NewWriter(counted, counted, false)}
+	e := &rawEncoder{conn: conn, out: &rawmessage.Writer{BW: counted, BCW: counted}}
+	e.out.Initialize()
+
 	for _, command := range []amf0.Data{
 		{"connect", 1.0, amf0.Object{{Key: "app", Value: "live"}}}, {"publish", 2.0, nil, path.Base(address.Path)},
 	} {
