@@ -6,13 +6,13 @@ cd "$(dirname "$0")"
 usage() {
 	cat >&2 <<-EOF
 		usage: deploy/release.sh COMMAND
-		  version       the version of a build of this commit, such as 0.5.0.14.g1a2b3c4d
-		  version NAME  the version of a release, such as 0.5.0
-		  next          the version of the release in development, such as 0.6.0
-		  previous      the name of the newest release, such as 0.5
+		  version       the version of a build of this commit, such as 0.6.0.14.g1a2b3c4d
+		  version NAME  the version of a release, such as 0.6.0
+		  next          the version of the release in development, such as 0.7.0
+		  previous      the name of the newest release, such as 0.6
 		  older         the names of the releases before that one
 		  commit NAME   the commit of a release; a commit is printed as it is
-		NAME is a release such as 0.4, or "previous".
+		NAME is a release such as 0.5, or "previous".
 	EOF
 	exit 2
 }
@@ -30,8 +30,8 @@ done < <(grep '^[0-9]' releases.txt)
 names=("${versions[@]%.0}")
 newest=$((${#versions[@]} - 1))
 
-# 0.5.0.14.g1a2b3c4d is 14 commits after 0.5.0. For dpkg and rpm it is newer than 0.5.0 and older
-# than 0.5.1, and it is a valid image tag.
+# 0.6.0.14.g1a2b3c4d is 14 commits after 0.6.0. For dpkg and rpm it is newer than 0.6.0 and older
+# than 0.6.1, and it is a valid image tag.
 build_version() {
 	local distance head
 	# A shallow clone lacks the release's commit, and a source archive has no commits at all.

@@ -7,7 +7,7 @@ name: streamgate
 
 services:
   origin:
-    image: &origin-image streamgate-origin:${VERSION:?set it to the tag of the images, such as 0.6.0}
+    image: &origin-image streamgate-origin:${VERSION:?set it to the tag of the images, such as 0.7.0}
     # The first start creates the cluster, and later ones run it.
     command: [cluster, init, --serve, --data, /var/lib/streamgate, --advertise, origin, --public-url, "${ORIGIN_URL:-https://localhost:7443}"]
     environment: &api # for commands such as `docker compose exec origin streamgate video list`

@@ -108,7 +108,9 @@ func TestEachReleaseBeginsWithASummaryOfFiveLines(t *testing.T) {
 	for _, release := range strings.Split(string(text), "\n## ")[1:] {
 		name, entries, _ := strings.Cut(release, "\n")
 		summary, _, _ := strings.Cut(entries, "\n### ")
-		if lines := strings.Count(summary, "\n- "); lines != 5 {
+		lines := strings.Count(summary, "\n- ")
+		isGrowing := strings.HasSuffix(name, "(unreleased)") && lines < 5
+		if lines != 5 && !isGrowing {
 			t.Errorf("CHANGELOG.md: the summary of %s has %d lines, want 5", name, lines)
 		}
 	}

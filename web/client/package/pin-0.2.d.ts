@@ -6,5 +6,6 @@ declare module './schema.js' {
     '0.4': true;
     '0.5': true;
     '0.6': true;
+    '0.7': true;
   }
 }

@@ -4,5 +4,6 @@ declare module './schema.js' {
   interface Pin {
     '0.5': true;
     '0.6': true;
+    '0.7': true;
   }
 }

@@ -3,6 +3,7 @@ import './schema.js';
 declare module './schema.js' {
   interface Pin {
     '0.6': true;
+    '0.7': true;
     'token_sales': true;
   }
 }

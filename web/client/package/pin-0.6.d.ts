@@ -2,6 +2,7 @@
 import './schema.js';
 declare module './schema.js' {
   interface Pin {
+    '0.7': true;
     'token_sales': true;
   }
 }

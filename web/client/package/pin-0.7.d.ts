@@ -1,0 +1,7 @@
+// Made by generate.mjs from the description of the API. Do not edit.
+import './schema.js';
+declare module './schema.js' {
+  interface Pin {
+    'token_sales': true;
+  }
+}
