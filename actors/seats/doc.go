@@ -17,6 +17,8 @@
 //   - A session without a seat retries at each block and every two seconds.
 //   - A session that has a seat ends if it is unused for a minute; its ticket can reopen it.
 //   - A new owner waits at most a second for reports. Excess seats end within 1.5 s after a partition heals.
+//   - The owner evicts once the edges have confirmed all seats of the key, or after those 1.5 s. If one of the sessions
+//     ends meanwhile, the evicted one gets that seat when it retries.
 //   - If two gates limit a token, the smaller limit applies.
 //
 // These alternatives were rejected. Stored leases: edges share no storage, and each request would need a disk sync.

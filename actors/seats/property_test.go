@@ -87,7 +87,8 @@ func TestLimitIsNeverExceededWhileMessagesArrive(t *testing.T) {
 }
 
 // After partitions, lost, duplicated and reordered messages and crashes, only as many sessions as
-// allowed keep their seats: the oldest ones.
+// allowed keep their seats: the oldest ones. A seat that ended just after it was confirmed counts as taken, as the next
+// test explains.
 func TestNewestSessionsLoseTheirSeatsAfterAPartition(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		w := newSimulation(rt)
@@ -100,6 +101,7 @@ func TestNewestSessionsLoseTheirSeatsAfterAPartition(t *testing.T) {
 			clear(m.claims) // no new sessions
 		}
 		w.wire = nil
+		clear(w.unnoticedEnds)
 		before := map[string][]Seat{}
 		for _, key := range twoKeys {
 			before[key] = w.seats(key)
@@ -115,7 +117,8 @@ func TestNewestSessionsLoseTheirSeatsAfterAPartition(t *testing.T) {
 				if first < 0 {
 					first = len(got)
 				}
-				if !slices.Contains(got, seat) && !w.closed[seat.Session] && first < limit {
+				takenByOlder := first + w.unnoticedEnds[seat.Session]
+				if !slices.Contains(got, seat) && !w.closed[seat.Session] && takenByOlder < limit {
 					rt.Fatalf("%s: %s lost its seat; limit %d, seats of %v", key, seat.Session, limit, got)
 				}
 			}
@@ -133,6 +136,44 @@ func TestNewestSessionsLoseTheirSeatsAfterAPartition(t *testing.T) {
 			if n := w.edges[w.edges["e1"].owner(key)].state.count; n > 2*limit {
 				rt.Fatalf("%s: the owner still counts %d seats", key, n)
 			}
+		}
+	})
+}
+
+// A session can end between its edge's report and the eviction of another one. If that message is lost, the owner gets
+// the same events as if the session went on. It must evict in that case, so it does in both. The next report frees the
+// seat, and the evicted session gets it when it retries.
+func TestOwnerCannotNoticeASessionThatEndsJustAfterItsReport(t *testing.T) {
+	rapid.Check(t, func(rt *rapid.T) {
+		w := newSimulation(rt)
+		e1, e2 := w.edges["e1"], w.edges["e2"]
+		older := Seat{Key: twoKeys[0], Session: "a", Opened: w.now, Limit: 1}
+		newer := Seat{Key: twoKeys[0], Session: "b", Opened: w.now, Limit: 1}
+		e1.held[older.Session] = older
+		e2.held[newer.Session] = newer
+
+		w.report(e2)
+		w.report(e1)
+		w.flush()
+
+		olderEnds := rapid.Bool().Draw(rt, "the older session ends")
+		if olderEnds {
+			w.free(e1, older.Session, true)
+			w.wire = nil
+		}
+
+		w.report(e2)
+		w.flush()
+		if len(e2.held) > 0 {
+			rt.Fatal("the newer session has kept its seat")
+		}
+
+		w.report(e1)
+		e2.claims[newer.Session] = claim{newer, e2.count()}
+		w.ask(e2, newer.Session)
+		w.flush()
+		if hasSeat := len(e2.held) > 0; hasSeat != olderEnds {
+			rt.Fatalf("after its retry, the newer session has a seat: %t", hasSeat)
 		}
 	})
 }

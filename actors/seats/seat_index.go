@@ -47,6 +47,12 @@ func (s *State) add(seat Seat) *heldSeat {
 	}
 	s.seats[t.Key][t.Session] = t
 	s.count++
+
+	// The other seats may have been freed before this one was taken, so they must be confirmed again.
+	if x, known := s.excess[t.Key]; known {
+		x.eventNo = s.eventNo
+		s.excess[t.Key] = x
+	}
 	return t
 }
 

@@ -22,6 +22,10 @@ type simulation struct {
 	next   int // next session
 	closed map[model.SessionID]bool
 
+	// unnoticedEnds has, for each evicted session, how many of the seats that the owner kept instead had ended just
+	// after their edges confirmed them.
+	unnoticedEnds map[model.SessionID]int
+
 	lossy bool // messages may be lost, duplicated and reordered; otherwise each link keeps their order
 }
 
@@ -33,6 +37,7 @@ type simEdge struct {
 	up          bool
 	knows       map[model.NodeName]uint64 // its view, which may be outdated
 	state       *State
+	confirmed   map[Seat]bool // seats that it was told about since its view changed, and since their key gained a seat
 
 	round   uint64
 	held    map[model.SessionID]Seat
@@ -52,6 +57,7 @@ var edgeNames = []model.NodeName{"e1", "e2", "e3", "e4"}
 
 func newSimulation(t *rapid.T) *simulation {
 	w := &simulation{t: t, now: time.Unix(1000, 0), edges: map[model.NodeName]*simEdge{}, closed: map[model.SessionID]bool{}}
+	w.unnoticedEnds = map[model.SessionID]int{}
 	for _, n := range edgeNames {
 		w.edges[n] = &simEdge{name: n}
 		w.start(w.edges[n])
@@ -65,6 +71,7 @@ func newSimulation(t *rapid.T) *simulation {
 
 func (w *simulation) start(m *simEdge) {
 	m.incarnation, m.up, m.state = m.incarnation+1, true, newState()
+	m.confirmed = map[Seat]bool{}
 	m.knows, m.refused = map[model.NodeName]uint64{}, map[model.SessionID]Seat{}
 	m.held, m.claims = map[model.SessionID]Seat{}, map[model.SessionID]claim{}
 }
@@ -145,7 +152,7 @@ func (w *simulation) flush() {
 
 // apply applies an event at an owner and carries out the effects.
 func (w *simulation) apply(m *simEdge, e event) []effect {
-	out := m.state.apply(w.now, e)
+	out := m.apply(w.now, e)
 	w.t.Logf("%s: %T%+v: %v", m.name, e, e, out)
 	for _, ef := range out {
 		if ev, ok := ef.(evict); ok {
@@ -155,7 +162,42 @@ func (w *simulation) apply(m *simEdge, e event) []effect {
 	return out
 }
 
+// apply applies an event, and updates m.confirmed.
+func (m *simEdge) apply(now time.Time, e event) []effect {
+	var named []Seat
+	switch e := e.(type) {
+	case edgesChanged:
+		clear(m.confirmed)
+	case claimed:
+		named = []Seat{e.Seat}
+	case reported:
+		named = slices.Concat(e.Seats, e.Claimed)
+	}
+
+	isCounted := func(seat Seat) bool { return m.state.seats[seat.Key][seat.Session] != nil }
+	unknown := slices.DeleteFunc(slices.Clone(named), isCounted)
+	out := m.state.apply(now, e)
+
+	for _, seat := range unknown {
+		if isCounted(seat) {
+			maps.DeleteFunc(m.confirmed, func(other Seat, _ bool) bool { return other.Key == seat.Key })
+		}
+	}
+	for _, seat := range named {
+		m.confirmed[seat] = true
+	}
+	return out
+}
+
 func (w *simulation) evict(by *simEdge, ev evict) {
+	taken := w.seats(ev.Seat.Key)
+	w.unnoticedEnds[ev.Seat.Session] = 0
+	for _, kept := range by.state.seats[ev.Seat.Key] {
+		if by.confirmed[kept.Seat] && !slices.Contains(taken, kept.Seat) {
+			w.unnoticedEnds[ev.Seat.Session]++
+		}
+	}
+
 	to := w.edges[ev.To]
 	w.send(by, ev.To, func() {
 		if is, ok := to.held[ev.Seat.Session]; ok && is.Key == ev.Seat.Key && to.owner(is.Key) == by.name {

@@ -76,7 +76,7 @@ type location struct {
 
 // excess records since when a key has had too many seats.
 type excess struct {
-	eventNo uint64
+	eventNo uint64    // seats count as confirmed if they were reported in or after this event
 	until   time.Time // end of the grace period
 }
 
@@ -173,8 +173,10 @@ func (s *State) presentEdges() (n int) {
 	return n
 }
 
-// awaitReports makes the owner wait for the reports of all edges, for reportTimeout at most.
+// awaitReports makes the owner wait for the reports of all edges, for reportTimeout at most. It may have missed that
+// seats were freed, so it also checks each excess anew.
 func (s *State) awaitReports(now time.Time) {
+	clear(s.excess)
 	s.reportsDue = now.Add(reportTimeout)
 	for _, ed := range s.edges {
 		ed.reported = false
