@@ -11,6 +11,7 @@ import (
 
 	"github.com/streamgate/streamgate/contracts/bindings"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 func TestRightFollowsTheERC20Balance(t *testing.T) {
@@ -52,9 +53,7 @@ func TestRightFollowsTheERC1155Balance(t *testing.T) {
 	if v := w.decide(t, g, w.me()); v.Allowed {
 		t.Fatalf("before: %+v", v)
 	}
-	seed := rand.Uint64()
-	t.Logf("seed %d", seed)
-	r := rand.New(rand.NewPCG(seed, 0))
+	r := rand.New(rand.NewPCG(tier.Seed(t), 0))
 	some := func() int64 { return r.Int64N(min(has[w.me()], 3) + 1) } // often 0, never more than the balance
 	for range 40 {
 		from, before := w.watcher.Journal().Last(), has[w.bob]

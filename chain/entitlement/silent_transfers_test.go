@@ -12,6 +12,7 @@ import (
 
 	"github.com/streamgate/streamgate/contracts/bindings"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // quiet deploys a collection whose constructor mints some tokens for the world's own account
@@ -123,9 +124,7 @@ func TestDecisionsMatchTheOwnersAfterRandomTransfers(t *testing.T) {
 	w := begin(t)
 	contract, abi := w.quiet(t, 3, 5), bindings.NewQuiet()
 	owner := slices.Repeat([]model.Wallet{w.me()}, 8)
-	seed := rand.Uint64()
-	t.Logf("seed %d", seed)
-	r := rand.New(rand.NewPCG(seed, 0))
+	r := rand.New(rand.NewPCG(tier.Seed(t), 0))
 	for range 25 {
 		id := r.IntN(len(owner))
 		mine := owner[id] == w.me()

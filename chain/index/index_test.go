@@ -14,6 +14,7 @@ import (
 	"github.com/streamgate/streamgate/chain/index"
 	"github.com/streamgate/streamgate/contracts/bindings"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // A soak test takes more steps: go test ./chain/index -run Agrees -steps 5000.
@@ -194,9 +195,7 @@ func (w *world) all() []common.Address {
 func TestIndexAgreesWithTheChainThroughReorgs(t *testing.T) {
 	w := newWorld(t)
 	w.deploy()
-	seed := uint64(time.Now().UnixNano())
-	t.Logf("seed %d", seed)
-	rng := rand.New(rand.NewPCG(seed, 0))
+	rng := rand.New(rand.NewPCG(tier.Seed(t), 0))
 	for range 30 { // a history, some of it below the window
 		w.act(rng)
 		w.commit()

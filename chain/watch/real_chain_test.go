@@ -78,7 +78,7 @@ func TestJournalAgreesWithTheDevChain(t *testing.T) {
 		}
 	}
 	l.commit = func() { _, _ = chain.Commit() }
-	l.run(chain.URL())
+	l.run(chain.URL(), tier.Seed(t))
 }
 
 func TestJournalAgreesWithAnvil(t *testing.T) {
@@ -107,7 +107,7 @@ func TestJournalAgreesWithAnvil(t *testing.T) {
 		}
 		ask("anvil_reorg", depth, []any{})
 	}
-	l.run(u)
+	l.run(u, tier.Seed(t))
 }
 
 func newKeys(t *testing.T) []*ecdsa.PrivateKey {
@@ -154,7 +154,7 @@ func startAnvil(t *testing.T) string {
 }
 
 // run makes random changes on the chain and compares the journal with it.
-func (l *live) run(providerURL string) {
+func (l *live) run(providerURL string, seed uint64) {
 	t := l.t
 	var err error
 	if l.client, err = ethclient.DialContext(t.Context(), providerURL); err != nil {
@@ -164,8 +164,6 @@ func (l *live) run(providerURL string) {
 	l.proxy = rpctest.New(t, providerURL)
 	l.deploy()
 	l.start()
-	seed := uint64(time.Now().UnixNano())
-	t.Logf("seed %d", seed)
 	rng := rand.New(rand.NewPCG(seed, 0))
 	var rd reader
 	l.compare(&rd)

@@ -13,12 +13,15 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/storage/objects"
 	"github.com/streamgate/streamgate/test/harness/s3test"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // disturbed answers half of all requests badly: with errors, too late, or without the end.
-func disturbed(faults *atomic.Int32) func(http.ResponseWriter, *http.Request, http.Handler) {
+func disturbed(seed uint64, faults *atomic.Int32) func(http.ResponseWriter, *http.Request, http.Handler) {
+	var requests atomic.Uint64
 	return func(w http.ResponseWriter, r *http.Request, next http.Handler) {
-		kind := rand.IntN(12)
+		random := rand.New(rand.NewPCG(seed, requests.Add(1)))
+		kind := random.IntN(12)
 		if faults.Load() < 10 { // so that every run has enough faults
 			kind %= 6
 		}
@@ -31,12 +34,12 @@ func disturbed(faults *atomic.Int32) func(http.ResponseWriter, *http.Request, ht
 		case 2:
 			http.Error(w, "<Error><Code>SlowDown</Code><Message>Reduce your request rate.</Message></Error>", http.StatusServiceUnavailable)
 		case 3: // the connection breaks before the request is carried out, or in the middle of the answer
-			next.ServeHTTP(&cut{ResponseWriter: w, left: rand.IntN(100_000)}, r)
+			next.ServeHTTP(&cut{ResponseWriter: w, left: random.IntN(100_000)}, r)
 		case 4: // the answer is lost
 			next.ServeHTTP(&cut{ResponseWriter: w}, r)
 			panic(http.ErrAbortHandler)
 		case 5: // the body stalls
-			next.ServeHTTP(&stall{ResponseWriter: w, r: r, left: rand.IntN(100_000)}, r)
+			next.ServeHTTP(&stall{ResponseWriter: w, r: r, left: random.IntN(100_000)}, r)
 		default:
 			next.ServeHTTP(w, r)
 		}
@@ -62,8 +65,9 @@ func (s *stall) Write(p []byte) (int, error) {
 
 func TestFaultyServerLosesNothing(t *testing.T) {
 	server := s3test.Start(t)
+	seed := tier.Seed(t)
 	var faults atomic.Int32
-	s, err := objects.Open(objects.Config{URL: server.Through(t, server.Bucket(t), disturbed(&faults)), CredentialsFile: server.Credentials})
+	s, err := objects.Open(objects.Config{URL: server.Through(t, server.Bucket(t), disturbed(seed, &faults)), CredentialsFile: server.Credentials})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -71,9 +75,10 @@ func TestFaultyServerLosesNothing(t *testing.T) {
 	var all sync.WaitGroup
 	for i := range 16 {
 		all.Go(func() {
-			data := make([]byte, rand.IntN(300_000))
+			random := rand.New(rand.NewPCG(uint64(i), seed))
+			data := make([]byte, random.IntN(300_000))
 			for j := range data {
-				data[j] = byte(rand.Uint32())
+				data[j] = byte(random.Uint32())
 			}
 			name := fmt.Sprint("object-", i)
 			if err := s.Put(t.Context(), name, bytes.NewReader(data), int64(len(data)), nil); err != nil {
