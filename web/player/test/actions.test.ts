@@ -4,9 +4,10 @@ import { passActions } from '../src/card/actions';
 import type { Parts } from '../src/parts';
 
 const sale = { chain: 1, contract: '0x5a', price_wei: '0', supply: 5, sold: 1, ended: false, open: true };
+const plan = { kind: 'coin', chain: 1, sale: sale.contract, price: '0 ETH', sufficient: true } as const;
 
 function refused(refusal: Refusal, backend = '') {
-  const about = { facts: { offer: { sales: [sale] } } };
+  const about = { facts: { offer: { plans: [plan], sales: [sale] } } };
   const api = new Api('https://edge.test');
   const parts = { id: 'v', api, host: { backend }, store: { now: { refusal } }, about, login: {} };
   return passActions(parts as unknown as Parts);
@@ -43,5 +44,5 @@ it('each plan names its pass, and an ended membership comes first', () => {
 });
 
 it('a sale that is closed for this wallet is not offered', () => {
-  expect(refused({ sales: [{ ...sale, open: false, per_wallet: 1, taken: 1 }] })).toEqual([]);
+  expect(refused({ plans: [plan], sales: [{ ...sale, open: false, per_wallet: 1, taken: 1 }] })).toEqual([]);
 });

@@ -20,7 +20,7 @@ class Stream extends EventTarget {
 }
 
 const session = { session: 's', video: 'v', state: 'active', node: 'edge-1', block_number: 1, expires_at: '2026-01-01T13:00:00Z', receipt: { decided_at: '2026-01-01T12:00:00Z' }, hls: 'https://edge.test/play/t/master.m3u8', events: 'https://edge.test/v1/sessions/s/events?ticket=t' };
-const facts = { id: 'v', title: 'Film', duration_seconds: 60, gate: { words: 'hold a pass', rule: {}, contracts: [] } };
+const facts = { id: 'v', title: 'Film', duration_seconds: 60, gate: { words: 'hold a pass', needs: { kind: 'pass' }, rule: {}, contracts: [] } };
 
 /** Runs a player against an edge that answers with the given statuses. */
 async function watch(status: { facts: number; session: number }) {

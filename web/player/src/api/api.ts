@@ -225,13 +225,7 @@ export class Api {
   async challenge(address: string, chain: number, contract: boolean): Promise<Challenge> {
     const plain = { address, chain_id: chain };
     if (this.backend) return this.call('POST', this.backend, { ...plain, contract_account: contract });
-    if (!contract) return this.call('POST', `/v1/auth/nonce${this.about}`, plain);
-    try {
-      return await this.call('POST', `/v1/auth/nonce${this.about}`, { ...plain, contract_account: true });
-    } catch (e) {
-      if (e instanceof Problem && e.status === 400) return this.call('POST', `/v1/auth/nonce${this.about}`, plain); // the edge runs a release without contract_account
-      throw e;
-    }
+    return this.call('POST', `/v1/auth/nonce${this.about}`, { ...plain, ...(contract && { contract_account: true }) });
   }
 
   /** Exchanges a signed message for a token. */

@@ -25,7 +25,7 @@ export interface TokenPrice {
   decimals: number;
 }
 
-/** The sales of an offer. Those that take a token have a list of their own, which older pages do not read. */
+/** The sales of an offer. Those that take a token have a list of their own. */
 export interface SaleLists<T> {
   sales?: T[];
   token_sales?: T[];
@@ -87,7 +87,7 @@ export interface PlanList {
   plans?: Plan[];
   /** Why sales on the chain may be missing. */
   missing_prices?: 'reading' | 'unreadable';
-  /** The first link of the plans. Older edges send no plans. */
+  /** The first link of the plans. An origin that refuses a site's viewer sends only this. */
   link?: { url: string; host: string; words?: string };
 }
 

@@ -38,7 +38,12 @@ function withFold(choices: Choice[]): HTMLElement[] {
 export function homeLogin(api: Api, demo: DemoConfig | null, site: SignInFacts, changed: () => void): HomeLogin {
   const { passkey_domain, site_moved, account_page, for_wallets } = site;
   const facts = {
-    ...{ id: '', title: '', duration_seconds: 0, gate: { words: '', rule: {}, contracts: [] } },
+    ...{
+      id: '',
+      title: '',
+      duration_seconds: 0,
+      gate: { words: '', needs: { kind: 'pass' }, rule: {}, contracts: [] },
+    },
     ...{ passkey_domain, site_moved, account_page, for_wallets },
     // It may arrive later. Nothing is bought here, so the sales are left out.
     get offer() {

@@ -5,16 +5,11 @@ import { duration } from '../text/duration';
 import type { Choice } from '../ui/choice';
 import { century } from './ending';
 import { chargeText } from './money';
-import { openSales, priceOf, termsText } from './offertexts';
+import { openSales, termsText } from './offertexts';
 
-/** The plans of an offer. During a rollout, an older edge may answer, with only a link and sales. */
-export function plansOf(offer: Offer = {}): Plan[] {
-  if (offer.plans) return offer.plans;
-
-  const sales = openSales(offer).map(
-    (s): Plan => ({ kind: 'coin', chain: s.chain, sale: s.contract, price: priceOf(s), sufficient: true }),
-  );
-  return offer.link ? [...sales, { kind: 'link', ...offer.link, sufficient: false }] : sales;
+/** The plans of an offer. An origin that refuses a site's viewer sends only a link. */
+export function plansOf({ plans, link }: Offer = {}): Plan[] {
+  return plans ?? (link ? [{ kind: 'link', ...link, sufficient: false }] : []);
 }
 
 /** Whether a plan is known not to open the video by itself. Nobody knows what another shop sells. */

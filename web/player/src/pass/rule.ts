@@ -17,17 +17,17 @@ export interface Needs {
 export interface GateFacts {
   words: string; // in English, with addresses
   public?: boolean;
-  needs?: Needs; // older edges send none
+  needs: Needs;
   /** Names or sales are missing. A request with ?wait=names gets them. */
   pending?: boolean;
 }
 
 /** Such as "For holders of the Workshop Pass", without a full stop. */
-export function audienceText({ needs, words }: GateFacts): string {
-  if (needs ? needs.kind === 'public' : words === 'open to all') return t('Open to everyone');
-  if (needs?.kind === 'list') return t('For invited viewers');
-  const what = needs && phrase(needs);
-  return what && what !== t('a pass') ? t('For holders of {what}', { what }) : t('For pass holders');
+export function audienceText({ needs }: GateFacts): string {
+  if (needs.kind === 'public') return t('Open to everyone');
+  if (needs.kind === 'list') return t('For invited viewers');
+  const what = phrase(needs);
+  return what !== t('a pass') ? t('For holders of {what}', { what }) : t('For pass holders');
 }
 
 function phrase(n: Needs): string {

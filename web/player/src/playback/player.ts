@@ -355,7 +355,7 @@ export class Player {
       return;
     }
     const undecodable = data.fatal ? data.type !== Hls.ErrorTypes.NETWORK_ERROR : this.video.error;
-    const missing = status === 404 && (this.cdnFailed || !isAtCdn(data.frag?.url ?? '')); // an older edge, or deleted
+    const missing = status === 404 && (this.cdnFailed || !isAtCdn(data.frag?.url ?? '')); // the rendition was deleted
     const uncached = status === 503 && !this.hasMedia; // without an origin, the edge may have only H.264
     if (this.av1 && (undecodable || missing || uncached)) {
       this.leaveAV1(missing || uncached ? 'edge' : 'device');

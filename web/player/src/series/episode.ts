@@ -54,7 +54,7 @@ function afterSignIn(then: () => void): void {
 }
 
 function listEpisodes(
-  { id: series, nearby: episodes = [], nearby_from: from = 1, count, by_card: byCard }: Place,
+  { id: series, nearby: episodes, nearby_from: from, count, by_card: byCard }: Place,
   playing: string,
   isSignedIn: boolean,
 ): void {

@@ -9,9 +9,9 @@ export interface Place {
   position: number;
   count: number;
   next?: Episode;
-  /** The episodes around the video. The first has the position `nearby_from`. Edges of release 0.4 send none. */
-  nearby?: Episode[];
-  nearby_from?: number;
+  /** The episodes around the video. The first has the position `nearby_from`. */
+  nearby: Episode[];
+  nearby_from: number;
   first_free?: { id: string; position: number };
   by_card?: boolean;
 }

@@ -48,7 +48,7 @@ export class SeriesView {
   }
 }
 
-/** A blurred cover is the first poster, which a customer sees sharp. Origins of release 0.5 name no cover. */
+/** A blurred cover is the first poster, which a customer sees sharp. */
 function coverOf(visit: Visit): { src: string | undefined; isBlurred: boolean } {
   const { series } = visit;
   if (series.cover && !series.cover_blurred) return { src: series.cover, isBlurred: false };

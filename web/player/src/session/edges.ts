@@ -3,7 +3,7 @@
 
 interface OpenedUrls {
   events: string;
-  /** Missing without a wallet, in a preview, and from edges of release 0.5. */
+  /** Missing without a wallet, and in a preview. */
   position?: string;
 }
 

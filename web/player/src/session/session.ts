@@ -280,9 +280,9 @@ export class Session {
     return e instanceof Problem && e.kind === 'not-found' && !isPreview(this.parts.id);
   }
 
-  /** Whether no edge has room for a waiting session. Older edges have no such sessions, and answer 404. */
+  /** Whether no edge has room for a waiting session. */
   private cannotWait(e: unknown): boolean {
-    return this.parts.api.early === 'session' && e instanceof Problem && [404, 429, 503].includes(e.status);
+    return this.parts.api.early === 'session' && e instanceof Problem && [429, 503].includes(e.status);
   }
 
   private refused(e: unknown): void {

@@ -7,8 +7,7 @@ export interface PlaybackFigures {
   watch_seconds: number;
   startup: { count: number; median_ms: number; p95_ms: number };
   stalls: { count: number; per_hour: number };
-  /** Missing from an origin of release 0.5. */
-  playback?: {
+  playback: {
     exits: number;
     errors: number;
     played_seconds: number;
@@ -29,12 +28,11 @@ export function playbackFacts({ watch_seconds, startup, stalls, playback }: Play
   const facts: Fact[] = [];
   if (startup.count > 0) facts.push([t('Typical start time'), milliseconds(startup.median_ms)]);
   if (startup.count >= enough.starts) facts.push([t('Start time of the slowest 5 %'), milliseconds(startup.p95_ms)]);
-  if (playback) facts.push([t('Left before the first frame'), number(playback.exits)]);
+  facts.push([t('Left before the first frame'), number(playback.exits)]);
 
   facts.push([t('Stalls'), number(stalls.count)]);
   const perHour = Math.round(10 * stalls.per_hour) / 10;
   if (watch_seconds >= enough.seconds) facts.push([t('Stalls per hour watched'), number(perHour)]);
-  if (!playback) return facts;
 
   if (playback.played_seconds > 0) facts.push([t('Time stalled'), share(playback.stalled_share)]);
   facts.push([t('Playback errors'), number(playback.errors)]);
