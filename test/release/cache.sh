@@ -1,4 +1,4 @@
-# Sourced by the scripts that build earlier releases. All clones on a machine share their results.
+# Sourced by the scripts that build the previous release. All clones on a machine share their results.
 # shellcheck shell=bash
 
 export GOWORK=off # the Makefile's workspace is for this checkout

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Installs Caddy, and an nginx with HTTP/3, if they are missing, and runs the benchmark. NGINX names
 # another nginx. PLAIN=yes measures bin/streamgate instead of the program as it is in the packages.
-# AGAINST names the release (0.4, previous) or the commit that is measured beside it, and is built in
-# the same way; empty for none.
+# The previous release is built in the same way, and measured beside it. AGAINST names a later commit
+# instead; empty for none.
 # ALONE=yes compares only these two, and needs neither nginx nor Caddy.
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
@@ -10,7 +10,7 @@ tools=$PWD/test/artifacts/tools
 mkdir -p "$tools"
 has_http3() { "$1" -V 2>&1 | grep -q -- --with-http_v3_module; }
 
-against=${AGAINST-0.2}
+against=${AGAINST-previous}
 [ "$against" != previous ] || against=$(deploy/release.sh previous)
 flags=()
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# follow.sh WAY FIRST NEXT, started by run.sh in namespaces of its own: machines follow a guide
+# follow.sh WAY FIRST NEXT, started by run.sh in namespaces of its own: machines follow the guides
 # with the package FIRST, and upgrade to the package NEXT by "hand" or by "rollout".
 set -euo pipefail
 way=$1 first_deb=$2 next_deb=$3
@@ -21,7 +21,7 @@ resolvers=(203.0.113.53 198.51.100.53) # for viewers and machines in Europe and 
 authority_ip=203.0.113.80
 roots=$top/roots.pem
 
-# rent_machine N RESOLVER [plain] boots a fresh system, and copies the packages and a film to it.
+# rent_machine N RESOLVER boots a fresh system, and copies the packages and a film to it.
 rent_machine() {
 	new_machine "$@"
 	start_machine "$1" "$(address "$1")"
@@ -70,11 +70,6 @@ start_authority
 host viewer-1 203.0.113.7 "${resolvers[0]}"
 host viewer-2 198.51.100.77 "${resolvers[1]}"
 
-case $way in
-hand) . test/release/deploy/old_guide.sh ;;
-rollout) . test/release/deploy/steps.sh ;;
-esac
-
-page=docs/deploy.md
+. test/release/deploy/steps.sh
 . test/release/deploy/upgrade.sh
 "upgrade_by_$way"

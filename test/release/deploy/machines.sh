@@ -13,7 +13,7 @@ in_group() {
 	done
 }
 
-# new_machine N RESOLVER [plain] installs a fresh system. Like Ubuntu, it has systemd-resolved on port 53, unless it is plain.
+# new_machine N RESOLVER installs a fresh system. Like Ubuntu, it has systemd-resolved on port 53.
 new_machine() {
 	use "$1"
 	mkdir -p "$work"
@@ -24,11 +24,6 @@ new_machine() {
 	echo "machine-$1" >"$etc/hostname"
 	mkdir -p "$etc/systemd/resolved.conf.d"
 	printf '[Resolve]\nDNS=%s\n' "$2" >"$etc/systemd/resolved.conf.d/provider.conf"
-	if [ "${3:-}" = plain ]; then
-		ln -sf /dev/null "$etc/systemd/system/systemd-resolved.service"
-		rm -f "$etc/resolv.conf"
-		echo "nameserver $2" >"$etc/resolv.conf"
-	fi
 }
 
 # start_machine N ADDRESS boots a machine, and connects it.

@@ -2,7 +2,7 @@
 # Follows docs/deploy.md word for word on fresh Debian 12 systems in network namespaces of their own. Needs root on Debian.
 # Arguments choose a way to upgrade:
 #   rollout    grows a site on one server, and goes from one build of the last commit to another
-#   hand       builds a cluster by the guide of release 0.5, and goes from the previous release to the last commit and back
+#   hand       grows a site of the previous release in the same way, and goes to the last commit and back
 # Variables:
 #   PGO=off    build the packages in seconds, without optimization
 #   REUSE=yes  install the packages of the last run

@@ -24,14 +24,10 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 chmod 711 "$work" # for PostgreSQL's user
 export STREAMGATE_TEST_RELEASES=$work
-for release in $(deploy/release.sh older) $(deploy/release.sh previous); do
-	case $release in
-	0.1) continue ;; # it has no chart
-	0.2) folder=first ;;
-	*) folder=earlier/$release ;;
-	esac
-	git archive --prefix "$folder/" "$(deploy/release.sh commit "$release")" deploy/helm deploy/monitoring | tar -x -C "$work"
-done
+git archive --prefix previous/ "$(deploy/release.sh commit previous)" deploy/helm deploy/monitoring | tar -x -C "$work"
+# Existing StatefulSets may have this policy, which no upgrade can change.
+cp -R "$work/previous" "$work/ordered"
+sed -i 's/"podManagementPolicy" "Parallel"/"podManagementPolicy" "OrderedReady"/' "$work/ordered/deploy/helm/streamgate/templates/_helpers.tpl"
 for version in 1.0.0 2.0.0; do
 	go build -ldflags "-s -w -X main.version=$version" -o "$work/$version" .
 done

@@ -1,7 +1,6 @@
 package kubernetes
 
 import (
-	"os"
 	"strings"
 	"testing"
 )
@@ -58,39 +57,21 @@ func TestBadOriginIsRolledBackWithEveryPod(t *testing.T) {
 	})
 }
 
-func TestUpgradeFromEarlierCharts(t *testing.T) {
-	t.Parallel()
-	if os.Getenv("STREAMGATE_TEST_RELEASES") == "" {
-		t.Skip("run it with make test-kubernetes")
-	}
-	releases, err := os.ReadDir(built("earlier"))
-	if err != nil {
-		t.Fatal(err)
-	}
-
-	for _, earlier := range releases {
-		t.Run(earlier.Name(), func(t *testing.T) {
-			r := newRelease(t, "helm4")
-			r.install(built("earlier/"+earlier.Name()+"/deploy/helm/streamgate"), quick)
-			r.awaitAll("1.0.0")
-			r.must(r.upgrade("image.tag=2.0.0"))
-			r.wantStarted("edge-1:2.0.0 edge-0:2.0.0 watcher-0:2.0.0 origin-0:2.0.0")
-			r.must(r.do("rollback", releaseName))
-			r.awaitAll("1.0.0")
-		})
-	}
+func TestUpgradeFromThePreviousChart(t *testing.T) {
+	r := newRelease(t, "helm4")
+	r.install(built("previous/deploy/helm/streamgate"), quick)
+	r.awaitAll("1.0.0")
+	r.must(r.upgrade("image.tag=2.0.0"))
+	r.wantStarted("edge-1:2.0.0 edge-0:2.0.0 watcher-0:2.0.0 origin-0:2.0.0")
+	r.must(r.do("rollback", releaseName))
+	r.awaitAll("1.0.0")
 }
 
-// Its origin and watcher have the immutable pod management policy OrderedReady.
-func TestUpgradeFromTheFirstChart(t *testing.T) {
+func TestUpgradeKeepsThePolicyOrderedReady(t *testing.T) {
 	eachHelm(t, func(t *testing.T, r *release) {
-		r.install(built("first/deploy/helm/streamgate"), "drainSeconds=60")
+		r.install(built("ordered/deploy/helm/streamgate"), quick)
 		r.awaitAll("1.0.0")
-		var flags []string
-		if strings.HasSuffix(t.Name(), "4") { // server-side apply cannot remove the defaults of the former update strategy
-			flags = []string{"--server-side=false"}
-		}
-		r.must(r.upgrade("image.tag=2.0.0,"+quick, flags...))
+		r.must(r.upgrade("image.tag=2.0.0"))
 		r.wantStarted("edge-1:2.0.0 edge-0:2.0.0 watcher-0:2.0.0 origin-0:2.0.0")
 		r.wantFailure(r.upgrade("origin.imageTag=bad"), "pod streamgate-origin-0")
 		r.must(r.do("rollback", releaseName))

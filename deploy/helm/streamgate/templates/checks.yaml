@@ -44,11 +44,7 @@
 {{- with $was := and $stateful (include "streamgate.servingNow" .) }}
 {{- $to := eq $serving "green" | ternary "edge-green" "edge" }}
 {{- $set := lookup "apps/v1" "StatefulSet" $.Release.Namespace (printf "%s-%s" $name $to) }}
-{{- if eq $serving "both" }}
-{{- if not (dig "spec" "template" "metadata" "labels" "streamgate/role" "" $set) }}
-{{- fail "edge.serving: both selects a label that the running edges lack: upgrade to this chart first" }}
-{{- end }}
-{{- else if ne $was $serving }}
+{{- if and (ne $serving "both") (ne $was $serving) }}
 {{- $ready := dig "status" "readyReplicas" 0 $set | int }}{{ $replicas := dig "spec" "replicas" 1 $set | int }}
 {{- /* Going back to blue must work in an emergency. */}}
 {{- if lt $ready (eq $serving "green" | ternary $replicas 1 | max 1 | int) }}
