@@ -7,7 +7,7 @@ require (
 	github.com/prometheus/client_golang v1.25.0
 	github.com/prometheus/client_model v0.6.3
 	github.com/prometheus/common v0.75.0
-	github.com/prometheus/prometheus v0.317.0
+	github.com/prometheus/prometheus v0.317.1
 	go.yaml.in/yaml/v4 v4.0.0
 )
 
