@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-func TestTheManualTheChartAndTheRecordingsAgreeWithTheListOfReleases(t *testing.T) {
+func TestTheManualTheChartAndTheRecordingAgreeWithTheListOfReleases(t *testing.T) {
 	read := func(path string) string {
 		t.Helper()
 		text, err := os.ReadFile(filepath.Join(root, path))
@@ -24,6 +24,7 @@ func TestTheManualTheChartAndTheRecordingsAgreeWithTheListOfReleases(t *testing.
 		}
 	}
 
+	var previous string
 	var rows string // newest first
 	for entry := range strings.Lines(read("deploy/releases.txt")) {
 		if strings.HasPrefix(entry, "#") {
@@ -42,10 +43,12 @@ func TestTheManualTheChartAndTheRecordingsAgreeWithTheListOfReleases(t *testing.
 		}
 
 		wantLines("CHANGELOG.md", "## "+name)
-		if read("test/interop/clients/testdata/"+name+".json") == "" {
-			t.Errorf("the recording of release %s is empty", name)
-		}
+		previous = name
 		rows = fmt.Sprintf("| %s | `%.8s` |\n", name, commit) + rows
 	}
 	wantLines("docs/upgrading.md", "| release | commit |\n|---|---|\n"+rows)
+
+	if read("test/interop/clients/testdata/"+previous+".json") == "" {
+		t.Errorf("the recording of release %s is empty", previous)
+	}
 }

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { rootCertificates } from 'node:tls';
 import { fileURLToPath } from 'node:url';
-import { extractClient } from '../../../web/client/compat/releases.mjs';
+import { extractPreviousClient } from '../../../web/client/compat/releases.mjs';
 import { startDemo } from '../../browser/demo.mjs';
 
 const here = (path) => fileURLToPath(new URL(path, import.meta.url));
@@ -16,26 +16,25 @@ const run = (file, args, env = {}) => execFileSync(file, args, { cwd: folder, en
 const strict = ['--strict', '--module', 'nodenext', '--target', 'es2022', '--typeRoots', here('../../../web/node_modules/@types'), '--types', 'node'];
 const compile = (...args) => execFileSync(here('../../../web/node_modules/.bin/tsc'), [...args, ...strict], { cwd: folder, stdio: 'inherit' });
 
-/** What the program for each release prints. */
-const earlier = new Map([
-  ['0.4', 'prices 7000\ntwo cost 14000\norder 1001 Ada open\norder 1001 ended\n'],
-  ['0.5', '7000 wei\n9000000 of a token\nrefunds 0\n'],
+/** What the programs that follow the manual of the previous release print. */
+const existing = new Map([
+  ['no-pin', 'prices 7000\ntwo cost 14000\norder 1001 Ada open\norder 1001 ended\ngifts are free\n'],
+  ['pin-0.6', '7000 wei\n9000000 of a token\ncards are paid\n'],
+  ['pin-latest', 'withdrawals 0\n9000000 of a token\n'],
 ]);
 
-/** Compiles and runs each with the client of its release, and with today's. */
-async function runEarlierPrograms(env) {
-  const programs = [];
-  for (const [release, want] of earlier) {
-    const name = `written-for-${release}`;
-    extractClient(release, join(folder, release, 'node_modules/@streamgate/client'));
-    await cp(here(`${name}.ts`), join(folder, release, `${name}.ts`));
-    programs.push([join(release, name), want], [name, want]);
-  }
+/** Compiles and runs each with the client of the previous release, and with today's. */
+async function runExistingPrograms(env) {
+  extractPreviousClient(join(folder, 'previous/node_modules/@streamgate/client'));
 
-  // In one run, the compiler would take two packages with the same name and version for one.
-  for (const [program, want] of programs) {
-    compile(`${program}.ts`, '--skipLibCheck');
-    assert.equal(run(process.execPath, [`${program}.js`], env), want, program);
+  for (const [name, want] of existing) {
+    await cp(here(`${name}.ts`), join(folder, 'previous', `${name}.ts`));
+
+    // A pin applies to all files of a compilation. The compiler would also take the two clients for one.
+    for (const program of [join('previous', name), name]) {
+      compile(`${program}.ts`, '--skipLibCheck');
+      assert.equal(run(process.execPath, [`${program}.js`], env), want, program);
+    }
   }
 }
 
@@ -50,7 +49,6 @@ try {
   await writeFile(join(folder, 'trusted.pem'), trusted.join('\n'));
   run('npm', ['install', '--no-audit', '--no-fund', '--loglevel=error', '--cafile=trusted.pem', `${origin}/client.tgz`]);
   compile('program.ts');
-  compile('pinned.ts');
 
   run('ffmpeg', ['-v', 'error', '-f', 'lavfi', '-i', 'testsrc=d=2:s=320x180', '-pix_fmt', 'yuv420p', film]);
   const env = { NODE_EXTRA_CA_CERTS: ca, ORIGIN: origin, KEY: admin_token, CHAIN: chain_id, CONTRACT: contract };
@@ -61,7 +59,7 @@ try {
   assert.ok(said.includes(demo.facts.video) && said.includes('Making three oars'), 'the list has both videos, one on each page');
   assert.match(said, /^denied site /m);
 
-  await runEarlierPrograms({ ...env, PASS: run(process.execPath, ['sales.mjs'], env).trim() });
+  await runExistingPrograms({ ...env, PASS: run(process.execPath, ['sales.mjs'], env).trim() });
 } finally {
   await demo?.stop();
   await rm(folder, { recursive: true, force: true });

@@ -1,8 +1,8 @@
-// Package clients has conversations that the command lines of earlier releases had with their origins,
-// and replays their requests against the API of today. Anybody who updates an origin keeps the programs
+// Package clients has the conversation that the command line of the previous release had with its origin,
+// and replays its requests against the API of today. Anybody who updates an origin keeps the programs
 // that call it, so today's answers must have what those answers had.
 //
-// `test/interop/clients/record.sh RELEASE` records another release.
+// test/interop/clients/record.sh records it.
 package clients
 
 import (

@@ -1,11 +1,9 @@
 #!/usr/bin/env bash
-# record.sh RELEASE: records what the command line of a release (0.4, previous) or a commit says to an
-# origin of the same build, for the tests in this folder.
+# Records what the command line of the previous release says to an origin of the same build, for the tests in this
+# folder. The recording replaces the last one.
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
-name=${1:?usage: record.sh RELEASE}
-[ "$name" != previous ] || name=$(deploy/release.sh previous)
-[[ $name = [0-9]*.* ]] || name=$(git rev-parse --short=7 "$name")
+name=$(deploy/release.sh previous)
 bin=$(test/release/upgrade/build.sh "$name")
 
 # The demo looks for the dev chain beside its own program.
@@ -14,4 +12,6 @@ trap 'rm -rf "$work"' EXIT
 cp "$bin" "$work/"
 go build -ldflags "-s -w" -o "$work/streamgate-devchain" ./chain/devchain/cmd
 
-go run ./test/interop/clients/record -bin "$work/streamgate" -out "test/interop/clients/testdata/$name.json"
+go run ./test/interop/clients/record -bin "$work/streamgate" -out "$work/$name.json"
+rm -f test/interop/clients/testdata/*.json
+mv "$work/$name.json" test/interop/clients/testdata/

@@ -20,8 +20,7 @@ func Of(c *harness.Cluster) Values {
 	return v
 }
 
-// Sample writes the film that the demo publishes in recordings and replays, and returns its path. It has the name
-// and the tracks of the demo's own video in releases before 0.4.
+// Sample writes the film that the demo publishes in recordings and replays, and returns its path.
 func Sample(dir string) (string, error) {
 	if err := os.WriteFile(filepath.Join(dir, "text.srt"), []byte("1\n00:00:01,000 --> 00:00:02,000\nText\n"), 0o600); err != nil {
 		return "", err

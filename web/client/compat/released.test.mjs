@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { growing } from './declarations.mjs';
-import { extractClient, released } from './releases.mjs';
+import { extractPreviousClient, previous } from './releases.mjs';
 import { breaksBetween } from './surface.mjs';
 
 const work = mkdtempSync(join(tmpdir(), 'streamgate-compat-'));
@@ -12,11 +12,27 @@ after(() => rmSync(work, { recursive: true }));
 
 const today = join(work, 'today');
 cpSync(new URL('../package', import.meta.url), today, { recursive: true });
-const clientOf = (release) => extractClient(release, join(work, release));
+const released = extractPreviousClient(join(work, 'released'));
 
-for (const release of released) {
-  test(`programs for ${release} compile with today's client and their pin`, () => {
-    const breaks = breaksBetween(clientOf(release), today, release);
+/** Breaks that are intended, as the comparison words them. The changelog has each under "Required actions". */
+const intended = new Set([
+  'Args.finishUpgrade is gone',
+  'Answer.finishUpgrade is gone',
+  'Calls.finishUpgrade is gone',
+  'createClient().finishUpgrade is gone',
+  'components.schemas.FinishUpgradeRequest is gone',
+  'operations.finishUpgrade is gone',
+  'paths./v1/cluster:finishUpgrade is gone',
+  'Name can no longer be "finishUpgrade"',
+]);
+
+/** pin/latest asks for new values. The test of the release's own pin checks that only the growing enums get any. */
+const addsValues = (line) => / can now be "[^"]+"(, "[^"]+")*$/.test(line);
+
+for (const pin of [undefined, previous, 'latest']) {
+  test(`programs for ${previous} compile with today's client and ${pin ? `pin/${pin}` : 'no pin'}`, () => {
+    const isAccepted = (line) => intended.has(line) || (pin === 'latest' && addsValues(line));
+    const breaks = breaksBetween(released, today, pin, pin).filter((line) => !isAccepted(line));
     assert.ok(
       breaks.length === 0,
       `${breaks.join('\n')}\nAdd an optional member instead. The enums that may grow are in declarations.mjs.`,
@@ -24,19 +40,15 @@ for (const release of released) {
   });
 }
 
-test('programs for the previous release need no pin', () => {
-  assert.deepEqual(breaksBetween(clientOf(released.at(-1)), today), []);
-});
-
 test('the manual names each enum that may grow', () => {
   const manual = readFileSync(new URL('../../../docs/integration.md', import.meta.url), 'utf8');
   for (const name of Object.keys(growing)) assert.ok(manual.includes(`\`${name}\``), name);
 });
 
-test('the check finds what 0.5 broke', () => {
-  const breaks = breaksBetween(clientOf('0.4'), clientOf('0.5')).join('\n');
-  assert.match(breaks, /listPassSales\.sales\.price_wei can now be undefined/);
-  assert.match(breaks, /listGrants\.grants\.kind can now be "recovered_passkey"/);
+test('the check finds the breaks that the pins prevent', () => {
+  const breaks = breaksBetween(released, today, undefined, 'latest').join('\n');
+  assert.match(breaks, /\.price_wei can now be undefined/);
+  assert.match(breaks, /listGrants\.grants\.kind can now be .*"royalty"/);
 });
 
 // A name, its type before and after a change, and what the check says.

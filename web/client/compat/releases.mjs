@@ -1,19 +1,22 @@
-// The releases that have a client, from deploy/releases.txt.
+// The releases of the client, from deploy/releases.txt.
 import { execFileSync } from 'node:child_process';
-import { mkdirSync } from 'node:fs';
+import { mkdirSync, readFileSync } from 'node:fs';
 
 const root = new URL('../../..', import.meta.url);
 const ask = (...question) => execFileSync('deploy/release.sh', question, { cwd: root, encoding: 'utf8' }).trim();
 
-/** Names such as 0.4, oldest first. Release 0.1 had no client. */
-export const released = [...ask('older').split(' '), ask('previous')].filter((name) => name !== '0.1');
+const firstPin = '0.6';
+const names = [...new Set(readFileSync(new URL('deploy/releases.txt', root), 'utf8').match(/^\d+\.\d+/gm))];
 
-/** The release in development. */
-export const next = ask('next').replace(/\.0$/, '');
+/** The releases that have a pin, oldest first. The last one is in development. */
+export const pinned = names.slice(names.indexOf(firstPin));
 
-/** Copies the client of a release, or of a commit, from the repository's history into a folder. */
-export function extractClient(release, folder) {
-  const archive = execFileSync('git', ['archive', `${ask('commit', release)}:web/client/package`], {
+/** The name of the newest release. */
+export const previous = ask('previous');
+
+/** Copies the client of the previous release from the repository's history into a folder. */
+export function extractPreviousClient(folder) {
+  const archive = execFileSync('git', ['archive', `${ask('commit', previous)}:web/client/package`], {
     cwd: root,
     maxBuffer: 64 << 20,
   });

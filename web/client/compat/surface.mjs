@@ -1,5 +1,5 @@
 // Compares everything that two builds of the client export.
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
 import { Comparison, READ, WRITE } from './compare.mjs';
@@ -55,10 +55,12 @@ function exportsOf(program, file) {
   return types;
 }
 
-/** Lists what compiles with the client in one folder, but not with that in another. It writes a file into each. `pin` is a release. */
-export function breaksBetween(oldFolder, newFolder, pin) {
+const pinFiles = (folder, pin) => (pin ? [join(folder, `pin-${pin}.d.ts`)] : []);
+
+/** Lists what compiles with the client in one folder and its pin, but not with another. It writes a file into each folder. */
+export function breaksBetween(oldFolder, newFolder, oldPin, newPin) {
   const surfaces = [oldFolder, newFolder].map(writeSurface);
-  const pins = pin ? [oldFolder, newFolder].map((folder) => join(folder, `pin-${pin}.d.ts`)).filter(existsSync) : []; // they came with 0.6
+  const pins = [...pinFiles(oldFolder, oldPin), ...pinFiles(newFolder, newPin)];
   const program = ts.createProgram([...surfaces, ...pins], options);
   const [old, now] = surfaces.map((file) => exportsOf(program, file));
 

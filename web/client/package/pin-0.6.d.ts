@@ -2,7 +2,7 @@
 import './schema.js';
 declare module './schema.js' {
   interface Pin {
+    'pinned': true;
     '0.7': true;
-    'token_sales': true;
   }
 }

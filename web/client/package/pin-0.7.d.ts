@@ -2,6 +2,6 @@
 import './schema.js';
 declare module './schema.js' {
   interface Pin {
-    'token_sales': true;
+    'pinned': true;
   }
 }

@@ -1,9 +1,8 @@
 // Made by generate.mjs from the description of the API. Do not edit.
-/** A pin adds the releases whose new values it hides, and token_sales if its own release has them. */
+/** A pin adds the member pinned, and the releases whose new values it hides. */
 export interface Pin {}
-type Since<Release, Value> = Release extends keyof Pin ? never : Value;
-type PinnedSince<Release, Value> = keyof Pin extends never ? never : Since<Release, Value>;
-type CoinPrice = "token_sales" extends keyof Pin ? unknown : { price_wei: string };
+type Since<Release, Value> = keyof Pin extends never ? never : Release extends keyof Pin ? never : Value;
+type CoinPrice = keyof Pin extends never ? { price_wei: string } : unknown;
 export interface paths {
     "/v1/archives": {
         parameters: {
@@ -6165,7 +6164,7 @@ export interface components {
             monthly_income: string[];
         };
         /** @enum {string} */
-        EventType: "access.granted" | "access.denied" | "access.revoked" | "access.restored" | Since<"0.5", "viewing.started"> | "viewing.ended" | Since<"0.3", "viewing.moved"> | Since<"0.4", "viewing.idle"> | Since<"0.4", "viewing.resumed"> | "video.created" | "upload.completed" | "video.ready" | "video.errored" | "video.published" | "video.unpublished" | "video.deleted" | "gate.updated" | Since<"0.4", "live.started"> | Since<"0.4", "live.interrupted"> | Since<"0.4", "live.ended"> | Since<"0.4", "pass.claimed"> | Since<"0.4", "pass.moved"> | Since<"0.4", "pass.taken_back"> | Since<"0.4", "pass.kept"> | Since<"0.5", "pass.failed"> | Since<"0.5", "order.paid"> | Since<"0.5", "order.renewed"> | Since<"0.5", "order.refunded"> | Since<"0.5", "order.disputed"> | Since<"0.5", "order.unfulfilled"> | PinnedSince<"0.6", "order.cancelled"> | PinnedSince<"0.6", "order.withdrawn"> | PinnedSince<"0.6", "order.resumed"> | PinnedSince<"0.6", "check.failing"> | PinnedSince<"0.6", "check.recovered">;
+        EventType: "access.granted" | "access.denied" | "access.revoked" | "access.restored" | "viewing.started" | "viewing.ended" | "viewing.moved" | "viewing.idle" | "viewing.resumed" | "video.created" | "upload.completed" | "video.ready" | "video.errored" | "video.published" | "video.unpublished" | "video.deleted" | "gate.updated" | "live.started" | "live.interrupted" | "live.ended" | "pass.claimed" | "pass.moved" | "pass.taken_back" | "pass.kept" | "pass.failed" | "order.paid" | "order.renewed" | "order.refunded" | "order.disputed" | "order.unfulfilled" | Since<"0.6", "order.cancelled"> | Since<"0.6", "order.withdrawn"> | Since<"0.6", "order.resumed"> | Since<"0.6", "check.failing"> | Since<"0.6", "check.recovered">;
         /** @description Something that happened to a video or a viewer. */
         Event: {
             /** @description Ids sort by the time at which the origin got the event. */
@@ -6539,7 +6538,7 @@ export interface components {
         /** @description Something that gives access or directs money. */
         Grant: {
             /** @enum {string} */
-            kind: Since<"0.4", "claim_link"> | "invitation" | "key" | "login_link" | "member" | "node" | "node_invitation" | PinnedSince<"0.6", "offer_link"> | "preview" | Since<"0.5", "recovered_passkey"> | Since<"0.5", "recovery_link"> | PinnedSince<"0.6", "royalty"> | PinnedSince<"0.6", "sale"> | Since<"0.4", "stream_key"> | PinnedSince<"0.6", "stripe_account"> | "studio_session" | "upload_link" | "viewer_link" | "viewer_session" | "webhook";
+            kind: "claim_link" | "invitation" | "key" | "login_link" | "member" | "node" | "node_invitation" | Since<"0.6", "offer_link"> | "preview" | "recovered_passkey" | "recovery_link" | Since<"0.6", "royalty"> | Since<"0.6", "sale"> | "stream_key" | Since<"0.6", "stripe_account"> | "studio_session" | "upload_link" | "viewer_link" | "viewer_session" | "webhook";
             id: string;
             /** @description A name or title, a webhook's URL, a node's roles, or a viewer's external_id. */
             name?: string;
@@ -6931,7 +6930,7 @@ export interface components {
              * @description Missing if the origin does not know who minted it.
              * @enum {string}
              */
-            source?: "gift" | "link" | "sale" | PinnedSince<"0.6", "card">;
+            source?: "gift" | "link" | "sale" | Since<"0.6", "card">;
             order_id?: string;
             /** @enum {string} */
             state: "arriving" | "failed" | "held" | "expired" | "renewing" | "taking_back" | "gone";

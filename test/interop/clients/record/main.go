@@ -84,7 +84,7 @@ func run(bin, verbsFile, out string) (err error) {
 		cancel()
 		log.Printf("%s: %d requests, %v", verb, p.count(), err)
 		if failed := (*exec.ExitError)(nil); errors.As(err, &failed) {
-			fmt.Fprintf(os.Stderr, "%.400s\n", failed.Stderr) // the release may not have the verb
+			fmt.Fprintf(os.Stderr, "%.400s\n", failed.Stderr) // some verbs are meant to fail
 		}
 		files["made"] = p.uploaded()
 	}

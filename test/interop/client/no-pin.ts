@@ -1,5 +1,5 @@
-// A program for the client of 0.4. It must work unchanged with every later client.
-import { type components, createClient } from '@streamgate/client';
+// A program for the client of 0.6, without a pin. It reads price_wei from any sale, and has an exhaustive switch.
+import { type components, createClient, type Item } from '@streamgate/client';
 
 const { ORIGIN = '', KEY, CHAIN, PASS: contract = '' } = process.env;
 const gate = createClient({ url: ORIGIN, key: KEY });
@@ -18,3 +18,14 @@ for await (const grant of gate.each('listGrants', { kind: 'claim_link' })) {
   if (grant.id.startsWith(contract.toLowerCase())) await gate.endGrant({ kind: grant.kind, grant: grant.id });
 }
 for await (const order of gate.each('listClaimLinks', { contract })) console.log('order', order.order_id, order.state);
+
+function costOf(source: NonNullable<Item<'listPassHolders'>['source']>): string {
+  switch (source) {
+    case 'link':
+    case 'sale':
+      return 'paid';
+    case 'gift':
+      return 'free';
+  }
+}
+console.log('gifts are', costOf('gift'));
