@@ -17,7 +17,7 @@ func lockData(n conf.Node) (unlock func(), err error) {
 		return nil, fault.New(op, fault.Unavailable, "cannot create the data folder: %w: allow this user to write there, or set node.data_dir", err)
 	}
 	unlock, busy := filelock.Try(n.DataDir)
-	if !busy { // older releases, and commands such as a restore, only lock the database
+	if !busy { // commands such as a restore only lock the database
 		var unlockDB func()
 		unlockDB, busy = filelock.Try(filepath.Join(n.DataDir, "db"))
 		unlockDB()

@@ -2,11 +2,13 @@ package node
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
 	"github.com/prometheus/client_golang/prometheus"
 
+	"github.com/streamgate/streamgate/cluster/membership"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/obs"
@@ -88,13 +90,30 @@ func storeCheck(name string, db *kv.DB) health.Check {
 	}
 }
 
-// clusterCheck reports that this node has not joined the cluster.
+// clusterCheck reports that this node has not joined the cluster, or that it refuses other nodes.
 func (b *Base) clusterCheck() []health.Reason {
-	if b.Members.View().Epoch > 0 {
+	hasJoined := b.Members.View().Epoch > 0
+	if outdated := b.Members.Outdated(); len(outdated) > 0 {
+		return []health.Reason{outdatedReason(outdated, hasJoined)}
+	}
+	if hasJoined {
 		return nil
 	}
 	return []health.Reason{{Code: "cluster", Says: "this node has not joined the cluster yet",
 		Fix: "Check cluster.seeds and that UDP and TCP reach them. If gossip keys were rotated while the node was offline, copy the gossip key file of another node"}}
+}
+
+// outdatedReason names the nodes that are refused for their versions. It is only a warning for a node that has others.
+func outdatedReason(versions map[model.NodeName]string, hasJoined bool) health.Reason {
+	var nodes []string
+	for _, name := range slices.Sorted(maps.Keys(versions)) {
+		nodes = append(nodes, fmt.Sprintf("%s (%s)", name, versions[name]))
+	}
+
+	return health.Reason{Code: "outdated-nodes", Warning: hasJoined,
+		Says: fmt.Sprintf("nodes older than release %s are refused: %s", membership.MinimumRelease, strings.Join(nodes, ", ")),
+		Fix: fmt.Sprintf("Upgrade them to this release now. Or, to avoid an outage, put %s on all nodes first (docs/upgrading.md)",
+			membership.MinimumRelease)}
 }
 
 // chainCauses returns the codes of a chain that is stale.
@@ -103,7 +122,7 @@ func chainCauses() []string { return []string{chainNotSeen, chainStale, noWatche
 // outsideCauses returns the codes of the problems that say nothing about the release that a node runs: they come from chains,
 // other nodes, storage, the machine or an operator.
 func outsideCauses() []string {
-	return append(slices.Concat(chainCauses(), storageCauses()), "cluster", "draining", "worker", "behind-origin",
+	return append(slices.Concat(chainCauses(), storageCauses()), "cluster", "outdated-nodes", "draining", "worker", "behind-origin",
 		"no-origin", "disk-slow", "clock-jumped", ClockWrong, "files-near-limit", "certificate-expired", "certificate-temporary")
 }
 

@@ -304,7 +304,7 @@ func (n *node) addMember() error {
 	p.AddService("gossip keys", keyring.NewService(n.Kit, n.Members, n.Log).Run)
 	p.AddService("status and drain", operate.NewService(n.Kit, n.status, n.Drain, n.Log).With(func(r *ask.Request) bool {
 		return n.TrustSync.Answer(r) || n.SecretsService.Answer(r) || n.Authorities.Answer(r)
-	}).WithWeight(n.weightSwitch()).WithProgress(n.drainProgress).Run)
+	}).WithProgress(n.drainProgress).Run)
 	p.AddService("replacement of certificates", func(ctx context.Context) error { return operate.ServeReplacements(ctx, n.Kit, n.replaceCertificate) })
 	p.AddService("trust", n.TrustSync.Run)
 	p.AddService("drain when removed", n.drainWhenRemoved)

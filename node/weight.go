@@ -119,13 +119,3 @@ func (f follower) AssumeWeight(percent int) {
 		f.Log.Warn("weight not changed", zap.Error(err))
 	}
 }
-
-// weightSwitch returns what sets the weight for an origin of an older release, nil on a node that is no edge.
-func (n *node) weightSwitch() func(int) error {
-	if !n.Conf.Has(model.EdgeRole) {
-		return nil
-	}
-	return func(percent int) error {
-		return n.changeWeight(func(configured int) error { return n.storeWeight(percent, configured) })
-	}
-}

@@ -24,3 +24,10 @@ breaking:
     # Nodes may stop sending a field. Its number and name stay reserved.
     FIELD_NO_DELETE:
       - streamgate/v1
+    # What only served releases before 0.6 is gone. Delete these lines when released.binpb.gz is that of 0.7.
+    PACKAGE_MESSAGE_NO_DELETE:
+      - streamgate/api/v1/cluster.proto
+      - streamgate/v1/operate.proto
+      - streamgate/v1/steering.proto
+    RPC_NO_DELETE:
+      - streamgate/api/v1/cluster.proto

@@ -67,8 +67,7 @@ func (o *Origins) observeAnswer(from model.Node, asked time.Time, sightings []Si
 	if !from.Has(model.OriginRole) || slices.ContainsFunc(sightings, func(s Sighting) bool { return s.Origin == from.Name }) {
 		return
 	}
-	// The origin has just started, or was rolled back to a release that reports no position and checks each key itself.
-	// In that case nothing would ever replace the last sighting of its previous process.
+	// The origin has just started and reports no position yet, so the last sighting of its previous process is void.
 	o.update(from.Name, func(f *followed) {
 		if asked.After(f.lag.Current) && asked.After(f.lag.newest.At) {
 			f.lag = Lag{Current: asked}

@@ -17,8 +17,7 @@ import (
 // They are neither numbered nor resent, because the journal's entries lead to the same result.
 
 const (
-	// announcedFeed is the feed name of announced transfers. No node publishes a feed of that name,
-	// so edges of older releases ignore them.
+	// announcedFeed is the feed name of announced transfers. No node publishes a feed of that name.
 	announcedFeed = "announced"
 	// maxAdvanceBatches bounds the batches of a feed that are decided in advance at a time.
 	maxAdvanceBatches = 16

@@ -10,7 +10,6 @@ import (
 	"github.com/streamgate/streamgate/actors/kit"
 	"github.com/streamgate/streamgate/actors/kit/task"
 	"github.com/streamgate/streamgate/cluster/ask"
-	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	v1 "github.com/streamgate/streamgate/proto/streamgate/v1"
 )
@@ -140,11 +139,8 @@ func (p *Publisher) poll(ctx context.Context, origin model.Node) {
 	for {
 		attempt, cancel := context.WithTimeout(ctx, pollTimeout)
 		asked := time.Now()
-		reply, err := ask.Typed[*v1.FeedPullReply](attempt, p.asker, origin, kit.Publisher, &v1.FeedPull{})
+		reply, _ := ask.Typed[*v1.FeedPullReply](attempt, p.asker, origin, kit.Publisher, &v1.FeedPull{}) // retried at the next tick
 		cancel()
-		if err != nil && fault.KindOf(err) == fault.Forbidden {
-			return // an older release. It grants no key leases, so edges cannot go on without it
-		}
 		for _, s := range sightingsOf(reply.GetOrigins(), asked) {
 			if s.Origin == origin.Name {
 				p.seen.add(s)

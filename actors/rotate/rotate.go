@@ -21,9 +21,6 @@ import (
 // CheckEvery is how often an origin looks for outdated nodes while the view does not change.
 const CheckEvery = 30 * time.Second
 
-// OlderRelease is the Reason of a node whose release does not support the rotation.
-const OlderRelease = "runs an older release"
-
 // Pending is a node that holds up a rotation, and the reason.
 type Pending struct {
 	Node   model.NodeName `json:"node"`

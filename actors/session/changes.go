@@ -28,11 +28,3 @@ func (s *Service) ProofRefused(id model.SessionID) {
 		s.send(e, changesMissed{})
 	}
 }
-
-// LoginEnded reports that a session's login is no longer accepted. The session expires, and
-// the viewer's page opens a new one or asks them to sign in.
-func (s *Service) LoginEnded(id model.SessionID) {
-	if e := s.index.find(id); e != nil {
-		s.send(e, loginEnded{})
-	}
-}

@@ -51,12 +51,6 @@
 // confirmations and separately from decisions that viewers wait for. Each read has its own gas, so contracts cannot
 // affect each other. Rights that a batch cannot answer are read individually.
 //
-// # Replaced files and older edges
-//
-// A session's id has the number of its file (decision 57), but older edges make ids without one. A newer edge compares
-// such a ticket's time with that of the replacement. An origin gives an older edge the earlier file's keys only for
-// sessions that got one while the file was current, and only while the combined gate equals the current one.
-//
 // # When a gate changes
 //
 // Sessions without an answer are suspended at these times:

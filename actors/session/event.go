@@ -98,8 +98,6 @@ type (
 	passSold struct{ ReceivedAt time.Time }
 	// seatLost reports that the owner of the token's seats took this session's seat away.
 	seatLost struct{}
-	// loginEnded reports that the viewer has to sign in again.
-	loginEnded struct{}
 	// seatIdle reports that the session has a seat and nobody has used it for a while.
 	seatIdle struct{}
 	// evicted reports that the edge needs the memory of an idle session.
@@ -124,7 +122,6 @@ func (voucherChanged) event()     {}
 func (changesMissed) event()      {}
 func (passSold) event()           {}
 func (seatLost) event()           {}
-func (loginEnded) event()         {}
 func (seatIdle) event()           {}
 func (evicted) event()            {}
 func (closed) event()             {}

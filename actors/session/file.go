@@ -34,8 +34,8 @@ func (s *Service) earlierGates(v *model.PublicVideo) (out []earlierGate) {
 	return out
 }
 
-// fileOf returns the number of the file that a session began with. The ids that older releases made do not name
-// it, so the ticket's time decides.
+// fileOf returns the number of the file that a session began with. If that number is too large for its id, the
+// ticket's time decides.
 func (s *Service) fileOf(ctx context.Context, id model.SessionID, video model.VideoID, opened time.Time) (int, error) {
 	if n := id.File(); n != 0 {
 		return n, nil

@@ -62,7 +62,7 @@ func TestSessionKeepsItsFileAndThatFilesGate(t *testing.T) {
 	})
 }
 
-func TestTicketOfAnOlderEdgeGetsTheFileOfItsTime(t *testing.T) {
+func TestTicketWhoseIDNamesNoFileGetsTheFileOfItsTime(t *testing.T) {
 	withEdge(t, session.Config{}, func(t *testing.T, h *testEdge) {
 		now := time.Now()
 		h.replace(now.Add(-time.Minute))

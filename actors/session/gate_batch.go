@@ -154,9 +154,9 @@ func (s *Service) askGateBatch(all []*gateQuestion) {
 	s.metrics.deciding.Observe(d.At.Sub(start).Seconds())
 	for _, m := range all {
 		switch {
-		case err != nil && fault.KindOf(err) != fault.Unsupported:
+		case err != nil:
 			s.answerGateQuestion(m, model.Verdict{}, d, err)
-		case err == nil && verdicts[places[m.wallet]] != nil:
+		case verdicts[places[m.wallet]] != nil:
 			s.answerAfterSeat(m, *verdicts[places[m.wallet]], d, nil)
 		default:
 			s.tasks.Start(func() { s.askSingle(m) })

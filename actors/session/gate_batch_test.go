@@ -13,10 +13,10 @@ import (
 // Half of the viewers do not pass the new gate.
 func TestSessionsAskAboutANewGateInBatches(t *testing.T) {
 	tier.Slow(t)
-	for name, released := range map[string]bool{"watchers with batches": false, "watchers of the previous release": true} {
+	for name, singly := range map[string]bool{"watchers with batches": false, "watchers of the previous release": true} {
 		t.Run(name, func(t *testing.T) {
 			viewers, questions := 3_000, 3_000/250+32
-			if released {
+			if singly {
 				viewers = 1_000
 			}
 			withEdge(t, session.Config{}, func(t *testing.T, h *testEdge) {
@@ -33,7 +33,7 @@ func TestSessionsAskAboutANewGateInBatches(t *testing.T) {
 				}
 				begun, hold := time.Now(), make(chan struct{})
 				h.set(func() {
-					h.noBatches, h.hold, h.batches = released, hold, nil
+					h.noBatches, h.hold, h.batches = singly, hold, nil
 					passes = func(w model.Wallet) bool { return w[19]%2 == 0 }
 				})
 				h.changeGate("v", false) // returns when some questions are under way and the other sessions queue
@@ -48,7 +48,7 @@ func TestSessionsAskAboutANewGateInBatches(t *testing.T) {
 				if took := time.Since(begun); took > 0 {
 					t.Errorf("took %v of fake time, want none", took)
 				}
-				if n := len(h.takeBatches()); !released && n > questions {
+				if n := len(h.takeBatches()); !singly && n > questions {
 					t.Errorf("%d batches for %d sessions", n, viewers)
 				}
 			})

@@ -66,7 +66,7 @@ func (a *shell) publish(st status) {
 func (a *shell) storeGrant(st status) {
 	g := &model.Grant{
 		Session: a.e.id, Video: a.e.video, Wallet: a.e.wallet, State: st.State, ExpiresAt: a.st.grantExpiry(),
-		Chains: st.Chains, MaxStaleness: st.MaxStaleness, Public: a.st.gate.Public, Receipt: a.receipt, Site: a.e.site, File: a.e.file,
+		Chains: st.Chains, MaxStaleness: st.MaxStaleness, Public: a.st.gate.Public, Site: a.e.site, File: a.e.file,
 	}
 	if st.State == model.Active {
 		g.Login, g.Wait = a.e.login, a.waitOf()

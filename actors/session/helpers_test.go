@@ -59,7 +59,7 @@ type testEdge struct {
 	sign             func() error
 	asked            map[model.Wallet]int
 	batches          [][]model.Right // rechecks received
-	noBatches        bool            // the watchers are of a release without batches
+	noBatches        bool            // batches need too many reads, so each right must be asked singly
 	hold             chan struct{}   // answers wait until it is closed
 	receipts         []model.Receipt
 	reports          []model.Report
@@ -190,10 +190,10 @@ func (h *testEdge) Decide(ctx context.Context, _ json.RawMessage, w model.Wallet
 func (h *testEdge) Recheck(ctx context.Context, rights []model.Right, atLeast []model.BlockRef) ([]*model.Verdict, error) {
 	h.mu.Lock()
 	h.batches = append(h.batches, rights)
-	released := h.noBatches
+	singly := h.noBatches
 	h.mu.Unlock()
-	if released {
-		return nil, fault.New("test", fault.Unsupported, "unknown message")
+	if singly {
+		return make([]*model.Verdict, len(rights)), nil
 	}
 	out := make([]*model.Verdict, len(rights))
 	for i, r := range rights {

@@ -161,7 +161,7 @@ func (s *Service) recheckBatch(batch []*heldRight) {
 	confirmed := s.allConfirmedAt(batch[0].chains)
 	atLeast := s.minBlocks(nil, batch[0].chains)
 	verdicts, err := s.ports.Decider.Recheck(ctx, rights, atLeast)
-	if err != nil && fault.KindOf(err) != fault.Unsupported {
+	if err != nil {
 		s.answerRights(ctx, batch, nil, decided{}, err)
 		return
 	}
@@ -169,7 +169,7 @@ func (s *Service) recheckBatch(batch []*heldRight) {
 	var singles errgroup.Group
 	singles.SetLimit(maxSingleQuestions)
 	for i, r := range batch {
-		if err == nil && verdicts[i] != nil {
+		if verdicts[i] != nil {
 			s.answerRights(ctx, batch[i:i+1], verdicts[i], decided{AtLeast: atLeast, At: at, AsOf: confirmed}, nil)
 			continue
 		}

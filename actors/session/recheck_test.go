@@ -20,13 +20,13 @@ func (h *testEdge) takeBatches() (out [][]model.Right) {
 }
 
 func TestRecheckFindsARightThatEndedSilently(t *testing.T) {
-	for name, released := range map[string]bool{"watchers with batches": false, "watchers of the previous release": true} {
+	for name, singly := range map[string]bool{"in a batch": false, "singly": true} {
 		t.Run(name, func(t *testing.T) {
 			withEdge(t, session.Config{}, func(t *testing.T, h *testEdge) {
 				defer h.keepConfirming()()
 				lost, _ := h.open(t, "v", alice)
 				other, _ := h.open(t, "v", bob)
-				h.set(func() { h.noBatches = released; h.holders[alice] = false; h.head++ })
+				h.set(func() { h.noBatches = singly; h.holders[alice] = false; h.head++ })
 				time.Sleep(17 * time.Second) // half of the recheck time, 1 s to gather, and a margin
 				info := h.state(t, lost.Session)
 				wantState(t, info, model.RevokedState, "right-lost")

@@ -40,16 +40,3 @@ func TestAtEndRunsOnceAndNotForALostRight(t *testing.T) {
 		}
 	})
 }
-
-func TestSessionExpiresWithItsLogin(t *testing.T) {
-	withEdge(t, session.Config{}, func(t *testing.T, h *testEdge) {
-		info, ticket := h.open(t, "v", alice)
-		playing := h.Grant(ticket)
-		h.LoginEnded(info.Session)
-		wantState(t, h.state(t, info.Session), model.Expired, "session-expired")
-		if g := h.Grant(ticket); g.State != model.Expired || playing.Context.Err() == nil {
-			t.Errorf("grant after the login ended: %+v", g)
-		}
-		h.LoginEnded("none")
-	})
-}

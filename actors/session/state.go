@@ -174,8 +174,6 @@ func (s *State) apply(now time.Time, e event) []effect {
 		return s.passSold(now, e)
 	case seatLost:
 		return s.ask(now, true)
-	case loginEnded:
-		return s.finish(now, model.Expired, reasonExpired, "the login is no longer valid")
 	case seatIdle, evicted:
 		if s.opening() {
 			return nil

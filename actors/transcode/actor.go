@@ -87,14 +87,13 @@ func (a *shell) Receive(c actor.Context) {
 		k := key{m.Video, m.Chunk.Number}
 		a.jobs[k] = m.Job
 		a.apply(submitted{Key: k, Creator: m.Creator, Bytes: m.Plan.Source.SizeBytes, Work: a.p.work(m.Plan, m.Chunk),
-			AV1Encoder: m.Plan.AV1Encoder, Traced: m.Plan.Traced,
+			AV1Encoder: m.Plan.AV1Encoder,
 			// The fonts of the machine decide how the title on a card looks. The second part of a long audio track takes little time,
-			// but is spread over the whole source. Workers of older releases would ignore a mix, and X264Build.
-			Home: m.Plan.Source.Card != nil && m.Chunk.Audio == "" || m.Chunk.Audio != "" && m.Chunk.FirstSegment > 0 ||
-				m.Plan.Mix(m.Chunk.Audio) != nil || m.Plan.Source.X264Build > 0})
+			// but is spread over the whole source.
+			Home: m.Plan.Source.Card != nil && m.Chunk.Audio == "" || m.Chunk.Audio != "" && m.Chunk.FirstSegment > 0})
 	case offer:
 		a.offers[m.slot] = m.Runner
-		a.apply(offered{Slot: m.slot, Machine: m.Machine, MaxSource: m.MaxSource, AV1Encoder: m.AV1Encoder, Marks: m.Marks})
+		a.apply(offered{Slot: m.slot, Machine: m.Machine, MaxSource: m.MaxSource, AV1Encoder: m.AV1Encoder})
 	case ended:
 		a.ended(m)
 	case list:

@@ -66,7 +66,6 @@ type Offer struct {
 	Machine    model.NodeName
 	MaxSource  int64  // largest source in bytes that it takes, besides those of chunks that it makes
 	AV1Encoder string // its encode.AV1Encoder; empty for none
-	Marks      bool   // it can encode traced videos
 	// Runner makes the chunk there. Its error is Unavailable if the machine has vanished or cannot work now.
 	Runner Runner
 }

@@ -14,7 +14,6 @@ type slot struct {
 	machine    model.NodeName // empty for this node
 	maxSource  int64          // largest new source in bytes that another machine takes
 	av1Encoder string         // of another machine; empty for none
-	marks      bool           // the other machine can encode traced videos
 	job        *job           // nil if it is free
 }
 
@@ -90,7 +89,7 @@ func (s *State) fits(sl *slot, j *job) bool {
 
 // canTake reports whether another machine has the encoder and the room for a chunk.
 func (s *State) canTake(sl *slot, j *job) bool {
-	return (j.AV1Encoder == "" || j.AV1Encoder == sl.av1Encoder) && (!j.Traced || sl.marks) && s.hasRoom(sl, j)
+	return (j.AV1Encoder == "" || j.AV1Encoder == sl.av1Encoder) && s.hasRoom(sl, j)
 }
 
 // hasRoom reports whether the machine of a slot has room for a chunk's source, or has the source because it makes another

@@ -40,7 +40,6 @@ type (
 		Work       time.Duration // estimate; 0 if unknown
 		Home       bool          // runs on this node if it has slots
 		AV1Encoder string        // that it needs; empty for H.264
-		Traced     bool
 	}
 	// offered adds a slot of another machine, which ends after one run.
 	offered struct {
@@ -48,7 +47,6 @@ type (
 		Machine    model.NodeName
 		MaxSource  int64 // largest new source in bytes that it takes
 		AV1Encoder string
-		Marks      bool // it can encode traced videos
 	}
 	// withdrawn removes a slot that was offered, unless it runs a chunk.
 	withdrawn struct{ Slot uint64 }
@@ -165,7 +163,7 @@ func (s *State) apply(now time.Time, e event) []effect {
 	case submitted:
 		s.submit(e)
 	case offered:
-		s.slots = append(s.slots, &slot{id: e.Slot, machine: e.Machine, maxSource: e.MaxSource, av1Encoder: e.AV1Encoder, marks: e.Marks})
+		s.slots = append(s.slots, &slot{id: e.Slot, machine: e.Machine, maxSource: e.MaxSource, av1Encoder: e.AV1Encoder})
 	case withdrawn:
 		s.withdraw(e.Slot)
 	case ran:

@@ -8,7 +8,6 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/storage/compat"
 )
 
 // An earlier file is stored while it is in one of two lists: Previous, for its viewers, and Kept, for tracing. Edges
@@ -117,8 +116,6 @@ func checkKeeping(v model.Video, m *model.Manifest) error {
 		return fault.New(op, fault.Conflict, "only a file with marked copies can be kept for tracing, and this one has none")
 	case len(v.Kept) >= maxKept:
 		return fault.New(op, fault.Conflict, "the video already keeps %d files for tracing, which is the limit: release one first", maxKept)
-	case !compat.Enabled(compat.KeptFiles):
-		return compat.ErrHeld("keeping a file for tracing")
 	}
 	return nil
 }

@@ -10,7 +10,6 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/storage/compat"
 )
 
 var noon = time.Date(2030, 1, 1, 12, 0, 0, 0, time.UTC)
@@ -99,14 +98,6 @@ func TestKeepingIsRefusedRatherThanPushingAFileOut(t *testing.T) {
 
 	s.mustChange(t, releaseFile{1})
 	s.mustChange(t, keepFile{tracedFile(6)})
-}
-
-func TestKeepingWaitsForTheCommitOfARollout(t *testing.T) {
-	compat.Hold(compat.KeptFiles - 1)
-	defer compat.Hold(0)
-	if _, err := edited(t, false).changed(noon, keepFile{tracedFile(1)}); fault.KindOf(err) != fault.Conflict {
-		t.Error(err)
-	}
 }
 
 func TestNoFileGetsTheWindowsOfAnUnfinishedUndo(t *testing.T) {

@@ -9,34 +9,22 @@ import (
 )
 
 // Policy decides which viewers count as signed in. A login carries the wallet's own signature.
-// Logins of the first release lack it; they are accepted until the operator finishes the upgrade
-// (streamgate cluster finish-upgrade).
-type Policy struct {
-	checker  *Checker
-	upgraded func() bool
-}
+type Policy struct{ checker *Checker }
 
-// NewPolicy creates a Policy. upgraded reports whether the upgrade from the first release is
-// finished.
-func NewPolicy(cfg Config, upgraded func() bool) Policy {
-	return Policy{checker: NewChecker(cfg), upgraded: upgraded}
-}
+// NewPolicy creates a Policy.
+func NewPolicy(cfg Config) Policy { return Policy{checker: NewChecker(cfg)} }
 
 // SignIn returns who signed in with a packed login.
 func (p Policy) SignIn(l model.Login, w model.Wallet) (model.SignIn, error) {
 	return p.checker.Check(l, w, time.Now())
 }
 
-// Check returns how a viewer signed in, the zero value for a login of the first release. The error
-// is Unauthorized for a viewer whose wallet did not sign in. The signature of a contract account is
-// in its voucher, which watchers check.
+// Check returns how a viewer signed in. The error is Unauthorized for a viewer whose wallet did not sign in. The
+// signature of a contract account is in its voucher, which watchers check.
 func (p Policy) Check(v model.Viewer) (model.SignIn, error) {
 	const op = "chain/login.Policy"
 	if v.Signed == "" {
-		if !p.upgraded() {
-			return model.SignIn{}, nil
-		}
-		return model.SignIn{}, fault.New(op, fault.Unauthorized, "the login was issued by an older release and is no longer accepted: sign in again")
+		return model.SignIn{}, fault.New(op, fault.Unauthorized, "the login of %s lacks the signature: sign in again", v.Wallet)
 	}
 	who, err := p.SignIn(v.Signed, v.Wallet)
 	if err == nil && who.ByContract && v.Voucher.IsZero() {
@@ -55,14 +43,8 @@ type Tickets struct {
 // NewTickets creates Tickets.
 func NewTickets(s *ticket.Sealer, p Policy) Tickets { return Tickets{s, p} }
 
-// Seal creates a ticket. During the upgrade it leaves out the login, because edges of the first
-// release cannot read one.
-func (t Tickets) Seal(c ticket.Claims) (model.Ticket, error) {
-	if !t.policy.upgraded() {
-		c.Login = ""
-	}
-	return t.sealer.Seal(c)
-}
+// Seal creates a ticket.
+func (t Tickets) Seal(c ticket.Claims) (model.Ticket, error) { return t.sealer.Seal(c) }
 
 // Open reads a ticket. The error is Expired if the Policy refuses the viewer's login: the watch
 // page then opens a new session.
@@ -78,7 +60,7 @@ func (t Tickets) Open(s model.Ticket) (ticket.Claims, error) {
 	if err == nil && !who.Opens(c.Video) {
 		err = fault.New("chain/login.Tickets", fault.Expired, "the login is for another video")
 	}
-	if err == nil && c.Old != nil && c.Login != "" && !c.Old.AcceptsLogin(who.At, who.Until, time.Now()) {
+	if err == nil && c.Old != nil && !c.Old.AcceptsLogin(who.At, who.Until, time.Now()) {
 		err = fault.New("chain/login.Tickets", fault.Expired, "the login has expired: sign in again")
 	}
 	return c, fault.As("chain/login.Tickets", fault.Expired, err)

@@ -14,13 +14,12 @@ import (
 )
 
 // A compromised edge has the cluster's secret and can seal any ticket.
-func TestTicketsMustProveTheLoginAfterTheUpgrade(t *testing.T) {
+func TestTicketsMustProveTheLogin(t *testing.T) {
 	sealer, err := ticket.New(secret.Fixed(bytes.Repeat([]byte{1}, 32)))
 	if err != nil {
 		t.Fatal(err)
 	}
-	upgraded := false
-	tickets := login.NewTickets(sealer, login.NewPolicy(login.Config{}, func() bool { return upgraded }))
+	tickets := login.NewTickets(sealer, login.NewPolicy(login.Config{}))
 	now := time.Now()
 	seal := func(who model.Wallet, signed model.Login) model.Ticket {
 		out, err := sealer.Seal(ticket.Claims{Session: "s", Video: "v", Wallet: who, Login: signed, Opened: now, Expires: now.Add(time.Hour)})
@@ -30,10 +29,6 @@ func TestTicketsMustProveTheLoginAfterTheUpgrade(t *testing.T) {
 		return out
 	}
 	plain, forged, public := seal(model.Wallet{1}, ""), seal(model.Wallet{1}, "\x01forged"), seal(model.Wallet{}, "")
-	if _, err := tickets.Open(plain); err != nil {
-		t.Errorf("ticket without a login, during the upgrade: %v", err)
-	}
-	upgraded = true
 	for name, of := range map[string]model.Ticket{"without a login": plain, "with a forged login": forged} {
 		if _, err := tickets.Open(of); fault.KindOf(err) != fault.Expired {
 			t.Errorf("ticket %s: %v, want Expired", name, err)
@@ -44,29 +39,11 @@ func TestTicketsMustProveTheLoginAfterTheUpgrade(t *testing.T) {
 	}
 }
 
-func TestTicketsCarryTheLoginOnceAllEdgesCanReadIt(t *testing.T) {
-	sealer, err := ticket.New(secret.Fixed(bytes.Repeat([]byte{1}, 32)))
-	if err != nil {
-		t.Fatal(err)
-	}
-	now := time.Now()
-	for _, upgraded := range []bool{false, true} {
-		tickets := login.NewTickets(sealer, login.NewPolicy(login.Config{}, func() bool { return upgraded }))
-		sealed, err := tickets.Seal(ticket.Claims{Session: "s", Video: "v", Wallet: model.Wallet{1}, Login: "signed", Opened: now, Expires: now.Add(time.Hour)})
-		if err != nil {
-			t.Fatal(err)
-		}
-		if c, err := sealer.Open(sealed); err != nil || (c.Login != "") != upgraded {
-			t.Errorf("upgraded %v: the ticket has login %q, %v", upgraded, c.Login, err)
-		}
-	}
-}
-
 func TestLoginOfAContractAccountNeedsItsVoucher(t *testing.T) {
 	m, _ := signed(t, "watch.example")
 	m.IssuedAt, m.ExpirationTime = siwe.At(time.Now()), siwe.At(time.Now().Add(time.Minute))
 	viewer := model.Viewer{Wallet: m.Address, Signed: pack(t, m, []byte("a contract's signature"))}
-	policy := login.NewPolicy(login.Config{}, func() bool { return true })
+	policy := login.NewPolicy(login.Config{})
 	if _, err := policy.Check(viewer); fault.KindOf(err) != fault.Unauthorized {
 		t.Errorf("without a voucher: %v, want Unauthorized", err)
 	}

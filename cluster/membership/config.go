@@ -68,6 +68,8 @@ type Trust interface {
 	Excludes(n model.Node) bool
 	// Replaced reports whether a replica has been promoted in place of this copy of a database.
 	Replaced(d model.Database) bool
+	// Refuse is told the result of Members.Outdated whenever that may have changed.
+	Refuse(outdated map[model.NodeName]string)
 	// Changed returns a channel that is closed when these may give other answers.
 	Changed() <-chan struct{}
 }
@@ -75,9 +77,10 @@ type Trust interface {
 // trustAll is the Trust of a cluster without removed nodes.
 type trustAll struct{}
 
-func (trustAll) Excludes(model.Node) bool     { return false }
-func (trustAll) Replaced(model.Database) bool { return false }
-func (trustAll) Changed() <-chan struct{}     { return nil }
+func (trustAll) Excludes(model.Node) bool         { return false }
+func (trustAll) Replaced(model.Database) bool     { return false }
+func (trustAll) Refuse(map[model.NodeName]string) {}
+func (trustAll) Changed() <-chan struct{}         { return nil }
 
 func (c Config) check() error {
 	const op = "cluster/membership.New"

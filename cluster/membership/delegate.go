@@ -33,6 +33,13 @@ func (d delegate) update(n *memberlist.Node) {
 		d.state.remove(model.NodeName(n.Name), n.Address())
 		return
 	}
+	if isOutdated(n.Meta) {
+		if d.state.refuse(node) {
+			d.log.Error("node refused: upgrade it, or first upgrade all nodes to the minimum release", zap.String("peer", n.Name),
+				zap.String("version", node.Version), zap.String("minimum", MinimumRelease))
+		}
+		return
+	}
 	d.state.add(node, n.Address())
 }
 
@@ -65,7 +72,7 @@ func (d delegate) AckPayload() []byte { return binary.BigEndian.AppendUint64(nil
 // all seeds restarted too. The library alone would introduce it to the others only by chance, after
 // pushPull or longer.
 func (d delegate) NotifyPingComplete(n *memberlist.Node, _ time.Duration, payload []byte) {
-	if len(payload) == 8 { // older releases send none
+	if len(payload) == 8 {
 		d.state.noteIncarnation(model.NodeName(strings.Clone(n.Name)), binary.BigEndian.Uint64(payload))
 	}
 }

@@ -216,6 +216,7 @@ func (m *Members) publish() {
 	if m.left.Load() {
 		return // memberlist no longer lists this node, but it still answers requests
 	}
+	m.cfg.Trust.Refuse(m.Outdated())
 	nodes := m.state.alive()
 	m.fence(nodes)
 

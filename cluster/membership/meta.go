@@ -27,7 +27,7 @@ func encodeMeta(n model.Node) ([]byte, error) {
 		CertifiedUnixSeconds: n.CertifiedAt, WeightReduction: uint32(fullWeight - n.Weight), NoHttp3: n.NoHTTP3, Trial: string(n.Trial),
 		Latitude: hundredths(n.Location.Latitude), Longitude: hundredths(n.Location.Longitude),
 		Database: uint64(n.Database.ID), PromotedUnixMillis: n.Database.PromotedAt, Replica: n.Database.Replica,
-		Site: n.Site, Uncertified: n.Uncertified,
+		Site: n.Site, Uncertified: n.Uncertified, Release: thisRelease,
 	}
 	for _, a := range n.Public {
 		m.PublicAddresses = append(m.PublicAddresses, a.Unmap().AsSlice())

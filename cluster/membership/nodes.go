@@ -28,6 +28,8 @@ type state struct {
 	addrs  map[model.NodeName]string   // gossip addresses of nodes
 	gone   map[model.NodeName]goneNode // left or died
 	toJoin map[model.NodeName]bool     // restarted, and may know no other node: this one must join it
+
+	outdated map[model.NodeName]string // versions of the nodes that are refused
 }
 
 // goneNode is a node as it was when it left or died.
@@ -47,6 +49,7 @@ func newState(excluded func(model.Node) bool) *state {
 	return &state{
 		excluded: excluded, dirty: make(chan struct{}, 1), nodes: map[model.NodeName]model.Node{},
 		addrs: map[model.NodeName]string{}, gone: map[model.NodeName]goneNode{}, toJoin: map[model.NodeName]bool{},
+		outdated: map[model.NodeName]string{},
 	}
 }
 
@@ -59,6 +62,7 @@ func (s *state) add(n model.Node, addr string) {
 	}
 	s.nodes[n.Name], s.addrs[n.Name] = n, addr
 	delete(s.gone, n.Name)
+	delete(s.outdated, n.Name)
 	s.mu.Unlock()
 	s.signal()
 }
@@ -71,6 +75,7 @@ func (s *state) remove(name model.NodeName, addr string) {
 	delete(s.nodes, name)
 	delete(s.addrs, name)
 	delete(s.toJoin, name)
+	delete(s.outdated, name)
 	s.mu.Unlock()
 	s.signal()
 }

@@ -42,7 +42,7 @@ func newNotes(nodes func() int) *notes {
 }
 
 // Share sends a note to all nodes. It replaces this node's former note on the topic. Nodes that join
-// later get it too. Nodes of older releases ignore it.
+// later get it too.
 func (m *Members) Share(topic string, body []byte) error {
 	const op = "cluster/membership.Share"
 	if len(topic) > maxTopicBytes || len(body) > MaxNoteBytes {

@@ -6,7 +6,7 @@
 //
 // An edge is down only if all observers agree. If none reaches any edge, their last reports stand.
 //
-// Reports are gossiped as notes, which older releases ignore. They reach all nodes within half a second, without
+// Reports are gossiped as notes. They reach all nodes within half a second, without
 // connections of their own.
 //
 // Membership shows that a process lives, not that viewers reach it. A single observer with a broken network would

@@ -72,7 +72,7 @@ func (t *tracker) view(edges []model.Node, now time.Time) {
 		case !known && len(t.edges) < maxEdges:
 			t.edges[n.Name] = &tracked{incarnation: n.Incarnation, version: n.Version}
 		case known && (e.incarnation != n.Incarnation || !e.left.IsZero()):
-			planned := n.Version != e.version && n.Trial != ""
+			planned := n.Version != e.version
 			*e = tracked{incarnation: n.Incarnation, version: n.Version, returning: (e.worked || e.returning) && !planned}
 			if e.returning {
 				e.recovered = now

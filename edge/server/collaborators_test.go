@@ -175,7 +175,7 @@ func (f *fakes) allow() {
 	ctx, cancel := context.WithCancelCause(context.Background())
 	f.endGrant = cancel
 	f.grant.Store(&model.Grant{Session: *f.id.Load(), Video: video, Wallet: viewer, State: model.Active, Context: ctx,
-		ExpiresAt: time.Now().Add(time.Hour), Chains: []model.ChainID{1}, MaxStaleness: time.Minute, Receipt: &model.Receipt{}})
+		ExpiresAt: time.Now().Add(time.Hour), Chains: []model.ChainID{1}, MaxStaleness: time.Minute})
 }
 
 // end ends the grant as a session does: it publishes the new grant before it ends the context of

@@ -57,7 +57,7 @@ func (s *Server) preview(r *http.Request) *watchpage.Preview {
 	p := &watchpage.Preview{Title: v.Title, URL: base + "/watch/" + url.PathEscape(string(v.ID))}
 	p.Logo = s.page.Load().Picture(base)
 	p.OEmbed = base + "/oembed?format=json&url=" + url.QueryEscape(p.URL)
-	if s.publicPoster(v) != nil {
+	if v.Poster != nil {
 		p.Poster = base + "/v1/videos/" + url.PathEscape(string(v.ID)) + "/poster.jpg"
 	}
 

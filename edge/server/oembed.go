@@ -119,7 +119,7 @@ func (o *oembedVideo) setFrame(src string) {
 
 // addThumbnail adds the poster, unless it exceeds the request's limits (oEmbed 1.0, 2.3.4).
 func (s *Server) addThumbnail(r *http.Request, v *model.PublicVideo, out *oembedVideo) {
-	poster := s.publicPoster(v)
+	poster := v.Poster
 	if poster == nil {
 		return
 	}

@@ -32,7 +32,7 @@ func (s *Server) thumbnail(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 
-	picture := s.publicPoster(v)
+	picture := v.Poster
 	if v.Blurred && v.Still != nil && s.maySeeFrame(r, v) {
 		picture = v.Still
 	}
@@ -50,7 +50,7 @@ func (s *Server) picturesOf(ctx context.Context, id model.VideoID) (*model.Publi
 			return v, nil
 		}
 	}
-	return s.publicVideo(ctx, id) // it is announced or still being transcoded, or its origin is of release 0.5
+	return s.publicVideo(ctx, id) // it is announced or still being transcoded
 }
 
 // maySeeFrame reports whether the viewer of a request could watch a video now, on our own pages.
@@ -76,24 +76,11 @@ func (s *Server) cover(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 
-	cover := coverOf(one)
+	cover := one.Cover
 	if cover.Video == "" {
 		return fault.New("edge/server.cover", fault.NotFound, "this series has no cover")
 	}
 	return s.sendPoster(w, r, cover.Video)
-}
-
-// coverOf returns the cover of a series, which is zero if it has none.
-func coverOf(one *model.PublicSeries) model.Cover {
-	if one.Cover.Video != "" {
-		return one.Cover
-	}
-	for _, e := range one.Episodes { // origins of release 0.5 choose none
-		if e.HasPoster {
-			return model.Cover{Video: e.ID, Blurred: e.Blurred}
-		}
-	}
-	return model.Cover{}
 }
 
 func (s *Server) sendPoster(w http.ResponseWriter, r *http.Request, id model.VideoID) error {
@@ -106,7 +93,7 @@ func (s *Server) sendPoster(w http.ResponseWriter, r *http.Request, id model.Vid
 		if err != nil {
 			return err
 		}
-		poster = s.publicPoster(v)
+		poster = v.Poster
 	}
 	return s.sendPicture(w, r, poster, publicPicture)
 }
@@ -129,15 +116,4 @@ func (s *Server) sendPicture(w http.ResponseWriter, r *http.Request, picture *mo
 	etag := `"` + picture.CID + `"`
 	reply.Representation{ETag: etag, ContentType: "image/jpeg", CacheControl: caching, Body: b}.Send(w, r)
 	return nil
-}
-
-// publicPoster returns the poster that anybody may see, or nil if there is none. Origins of the
-// first release name only a frame of the video, which is not public if the video is gated.
-func (s *Server) publicPoster(v *model.PublicVideo) *model.Blob {
-	if v.Poster == nil {
-		if g, err := s.Gate(v.Gate); err == nil && g.Public {
-			return v.Manifest.Poster
-		}
-	}
-	return v.Poster
 }

@@ -87,7 +87,7 @@ func (s *Server) addDetails(r *http.Request, d *Denied, out *refusal) {
 
 func linkOf(o model.Offer) *offerLink {
 	u, err := url.Parse(o.URL)
-	if err != nil || u.Scheme != "https" || u.Host == "" { // an older origin may have checked less
+	if err != nil || u.Scheme != "https" || u.Host == "" { // stored offers may predate that check
 		return nil
 	}
 	return &offerLink{URL: o.URL, Host: u.Host, Words: o.Words}

@@ -104,7 +104,7 @@ func (s *Server) series(w http.ResponseWriter, r *http.Request) error {
 		More   bool           `json:"more,omitempty"`
 		ByCard bool           `json:"by_card,omitempty"`
 	}{one.ID, one.Title, one.Description, one.Trailer, coverFacts{}, videos, len(one.Episodes), next, one.More, one.ByCard}
-	if cover := coverOf(one); cover.Video != "" {
+	if cover := one.Cover; cover.Video != "" {
 		out.coverFacts = coverFacts{coverPath(one.ID), cover.Blurred}
 	}
 	return s.shared.send(w, r, out, nil)
@@ -204,7 +204,7 @@ func (s *Server) seriesPage(w http.ResponseWriter, r *http.Request) error {
 		Base: s.pageURL(r), Path: "/series/" + string(id), Prices: s.pricesOfSeries(r, id)}
 	page.Logo = s.page.Load().Picture(page.Base)
 	page.OEmbed = s.baseURL(r) + "/oembed?format=json&url=" + url.QueryEscape(page.Base+page.Path)
-	if coverOf(one).Video != "" {
+	if one.Cover.Video != "" {
 		page.Cover = coverPath(id)
 	}
 	for _, e := range one.Episodes {

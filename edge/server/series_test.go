@@ -44,7 +44,7 @@ func (d directory) Series(_ context.Context, id model.SeriesID) (*model.PublicSe
 		return nil, fault.New("test", fault.NotFound, "no series")
 	}
 	s := &model.PublicSeries{ID: id, Title: `<b>"Boats"`, Visibility: model.SeriesVisibility(id), Sites: []model.Site{blog},
-		Gates: []json.RawMessage{[]byte(`{"allow":["` + viewer.String() + `"]}`)}}
+		Cover: model.Cover{Video: model.VideoID(id) + "1"}, Gates: []json.RawMessage{[]byte(`{"allow":["` + viewer.String() + `"]}`)}}
 	for _, n := range []string{"1", "2", "3"} {
 		s.Episodes = append(s.Episodes, model.Episode{ID: model.VideoID(string(id) + n), Title: "<i>" + n, Listed: n != "2", HasPoster: true, Upcoming: premiere()})
 	}

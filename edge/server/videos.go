@@ -89,7 +89,7 @@ func (s *Server) video(w http.ResponseWriter, r *http.Request) error {
 	if v.Manifest.Whole > 0 {
 		out.Duration, out.Ready = v.Manifest.Whole.Seconds(), v.Manifest.Duration.Seconds()
 	}
-	if s.publicPoster(v) != nil {
+	if v.Poster != nil {
 		out.Poster, out.Blurred = posterPath(v.ID), v.Blurred
 	}
 	for _, rc := range v.Manifest.Renditions {

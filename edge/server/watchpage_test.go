@@ -87,14 +87,4 @@ func TestPublicFactsHideFramesAndListedWallets(t *testing.T) {
 	if anybody, viewer := picture(public), picture(play("poster.jpg")); anybody != "its colours" || viewer != "the frame" {
 		t.Errorf("anybody sees %q, viewers %q", anybody, viewer)
 	}
-
-	// Origins of the first release name only the frame.
-	h.changeVideo(func(v *model.PublicVideo) { v.Manifest.Poster, v.Poster, v.Still = &frame, nil, nil })
-	if f := facts(); f.Poster != "" || picture(public) != "none" || picture(play("poster.jpg")) != "the frame" {
-		t.Errorf("from an origin of the first release: %+v, %q", f, picture(public))
-	}
-	h.changeVideo(func(v *model.PublicVideo) { v.Gate = json.RawMessage(`{"public":true}`) })
-	if f := facts(); f.Poster != public || picture(public) != "the frame" {
-		t.Errorf("public video: %+v, %q", f, picture(public))
-	}
 }

@@ -15,7 +15,7 @@ type clusterNode struct {
 	model.Node
 	Status *model.NodeStatus `json:"status"`
 	Error  string            `json:"error,omitempty"`
-	// Steering is nil for a node that is no edge, and from origins of older releases.
+	// Steering is nil for a node that is no edge.
 	Steering *model.EdgeSteering `json:"steering,omitempty"`
 }
 
@@ -25,7 +25,7 @@ func clusterCmd(d Deps, api *kit.API) *cobra.Command {
 	parent.PersistentFlags().BoolVar(&api.JSON, "json", false, "print JSON")
 	parent.AddCommand(ifBuilt(d.Init != nil, clusterInitCmd(d, api)), clusterInviteCmd(d, api), clusterInvitationsCmd(d, api), clusterUninviteCmd(d, api))
 	parent.AddCommand(clusterMembersCmd(d, api), clusterWhyCmd(d, api), clusterDrainCmd(d, api), clusterUndrainCmd(d, api), clusterWeightCmd(d, api),
-		clusterRemoveCmd(d, api), clusterReplaceCertificateCmd(d, api), clusterRotateKeysCmd(d, api), clusterRolloutCmd(d, api), clusterFinishUpgradeCmd(d, api))
+		clusterRemoveCmd(d, api), clusterReplaceCertificateCmd(d, api), clusterRotateKeysCmd(d, api), clusterRolloutCmd(d, api))
 	return parent
 }
 

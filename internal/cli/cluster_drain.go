@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -13,8 +14,6 @@ import (
 
 const (
 	drainPoll = 500 * time.Millisecond
-	// playerPause is the longest time between two requests of a player that is watching.
-	playerPause = 10 * time.Second
 )
 
 // drainProgress says whether the viewers of a draining node have left.
@@ -97,7 +96,7 @@ func awaitDrained(ctx context.Context, d Deps, c *client.Client, node string, ti
 	defer cancel()
 	tick := time.NewTicker(drainPoll)
 	defer tick.Stop()
-	said, players, busy := "", 0, time.Now()
+	said, players := "", 0
 	for {
 		var n listedNode
 		err := c.Call(ctx, "GET", client.Path("/v1/nodes/%s", node), nil, &n)
@@ -108,10 +107,7 @@ func awaitDrained(ctx context.Context, d Deps, c *client.Client, node string, ti
 			if !s.Draining && (n.Orders == nil || !n.Orders.Drain) {
 				return n, fmt.Errorf("%s has stopped draining: it was undrained or restarted", node)
 			}
-			if s.Requests > 0 {
-				busy = time.Now()
-			}
-			p := n.progress(time.Since(busy))
+			p := *cmp.Or(n.Drain, &drainProgress{Reason: "it has not received the order yet"})
 			if line := p.describe(s.Requests); line != said {
 				said, players = line, p.Players
 				fmt.Fprintf(d.Err, "%s: %s\n", node, line)
@@ -132,20 +128,6 @@ func awaitDrained(ctx context.Context, d Deps, c *client.Client, node string, ti
 		case <-tick.C:
 		}
 	}
-}
-
-// progress returns how far a node's drain is. Older releases report only their requests in progress, of which none was
-// seen for the time idle.
-func (n listedNode) progress(idle time.Duration) drainProgress {
-	switch {
-	case n.Drain != nil:
-		return *n.Drain
-	case !n.Status.Draining:
-		return drainProgress{Reason: "it has not received the order yet"}
-	case idle >= playerPause || n.Status.Sessions == 0 && idle >= 2*drainPoll:
-		return drainProgress{Done: true, Reason: "its release does not count players, so some may still return"}
-	}
-	return drainProgress{Reason: "players may come back for their next segment"}
 }
 
 func (p drainProgress) describe(requests int) string {

@@ -48,10 +48,7 @@ after their certificate has expired. Removing an edge that joined with the code 
 			"  streamgate cluster invite --roles worker\n  streamgate cluster invite --roles worker --reusable --ttl 8760h\n" +
 			"  streamgate cluster invite --roles edge --region us-east --reusable --ttl 8760h\n  streamgate cluster invitations",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			in := map[string]any{"roles": roles, "region": region, "name": name, "expires_in": ttl.String()}
-			if reusable { // origins of older releases do not know it
-				in["reusable"] = true
-			}
+			in := map[string]any{"roles": roles, "region": region, "name": name, "expires_in": ttl.String(), "reusable": reusable}
 			var out nodeInvitation
 			err := api.With(func(c *client.Client) error { return c.Call(cmd.Context(), "POST", "/v1/node_invitations", in, &out) })
 			if err != nil {

@@ -18,7 +18,7 @@ import (
 // clockTolerance is the difference between two nodes' clocks from which an operator is warned.
 const clockTolerance = 5 * time.Second
 
-// listedNode is a clusterNode with what the cluster holds for it. Origins of older releases send only AwaySince.
+// listedNode is a clusterNode with what the cluster holds for it.
 type listedNode struct {
 	clusterNode
 	AwaySince   *time.Time       `json:"away_since,omitempty"`

@@ -5,9 +5,6 @@ import (
 	"net/http"
 	"strings"
 	"testing"
-	"time"
-
-	"github.com/streamgate/streamgate/internal/model"
 )
 
 func alwaysJSON(body string) http.HandlerFunc {
@@ -43,12 +40,5 @@ func TestClusterCommandsSayWhatHappenedToANode(t *testing.T) {
 		if got := strings.Join(strings.Fields(out+errs), " "); code != c.code || !strings.Contains(got, c.want) || strings.Contains(got, c.not) {
 			t.Errorf("%s: exit code %d and %q, want %d and %q", c.command, code, got, c.code, c.want)
 		}
-	}
-}
-
-func TestDrainOfAnOlderReleaseWaitsAPlayersPause(t *testing.T) {
-	n := listedNode{clusterNode: clusterNode{Status: &model.NodeStatus{Draining: true, Sessions: 1}}}
-	if n.progress(playerPause-time.Second).Done || !n.progress(playerPause).Done {
-		t.Errorf("%+v, then %+v", n.progress(playerPause-time.Second), n.progress(playerPause))
 	}
 }

@@ -60,7 +60,7 @@ func (r keyRotation) print(w io.Writer) {
 		return
 	}
 	r.ClusterSecret.print(w)
-	if r.ClusterSecret != nil && r.ClusterSecret.Replaced {
+	if r.ClusterSecret.Replaced {
 		fmt.Fprintln(w, "  if it was already replaced within the last hour, that secret was kept")
 	}
 	fmt.Fprintf(w, "%s encrypt with key %s and still accept the previous one\n", kit.Counted(len(r.Nodes), "node"), r.Key)

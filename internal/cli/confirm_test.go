@@ -64,16 +64,3 @@ func TestNarrowerGateThatKeepsAllCustomersIsSetWithoutAQuestion(t *testing.T) {
 		t.Errorf("%d %q", code, errs)
 	}
 }
-
-func TestOlderOriginDoesNotSilentlyIgnoreAChoiceOfRows(t *testing.T) {
-	answer := func(w http.ResponseWriter, r *http.Request) {
-		if r.URL.Query().Get("dry_run") != "true" {
-			t.Error("links were made")
-		}
-		fmt.Fprint(w, `{"orders":[{"order_id":"1"}]}`)
-	}
-	code, _, errs := call(t, answer, "passes", "links", one, saved(t, "orders.txt", "1\n"), "--product", "Yoga")
-	if code != ExitUsage || !strings.Contains(errs, "too old") {
-		t.Errorf("%d %q", code, errs)
-	}
-}

@@ -68,9 +68,7 @@ func (q *indexQuery) register(cmd *cobra.Command) {
 	cmd.Flags().Uint64Var(&q.chain, "chain", 0, "`ID` of the contract's chain")
 	cmd.Flags().Int64Var(&q.block, "block", -1, "list as of this `BLOCK`; -1 is the newest indexed one")
 	kit.LimitFlag(cmd, &q.limit)
-	cmd.Flags().IntVar(&q.limit, "most", 0, "the same as --limit")
-	_ = cmd.Flags().MarkHidden("most") // these fail only if there is no such flag
-	_ = cmd.MarkFlagRequired("chain")
+	_ = cmd.MarkFlagRequired("chain") // fails only if there is no such flag
 }
 
 // params returns the parameters of a request: those of the flags, and more as pairs of name and

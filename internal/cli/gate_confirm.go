@@ -38,7 +38,7 @@ func describeOpening(ctx context.Context, api *client.Client, of shop.Change) st
 	case err == nil:
 	case kind == fault.Invalid: // the change itself will be refused, with a better message
 		return ""
-	default: // release 0.4 lacks the route, and test keys may not use it
+	default: // test keys may not use the route
 		return "This may open gated videos to more people. They could not be counted: " + fault.Detail(err)
 	}
 

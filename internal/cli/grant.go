@@ -116,11 +116,11 @@ The member or key itself keeps working until 'streamgate member remove' or 'stre
 }
 
 // remainingGrants returns what an actor made that still works, without viewers' links, which can be many. It
-// returns nil if the origin cannot tell because it is of an older release, or if the caller has just lost access.
+// returns nil if the caller has just lost access.
 func remainingGrants(ctx context.Context, c *client.Client, actor string) ([]map[string]any, error) {
 	all, err := client.All[map[string]any](ctx, c, client.Query{Path: "/v1/grants", Name: "grants", Params: url.Values{"created_by": {actor}}})
 	if err != nil {
-		if k := fault.KindOf(err); k == fault.NotFound || k == fault.Unauthorized {
+		if fault.KindOf(err) == fault.Unauthorized {
 			return nil, nil
 		}
 		return nil, fmt.Errorf("the change was made, but listing what %s created failed: %w", actor, err)

@@ -13,11 +13,9 @@ func TestRemovalPrintsWhatRemains(t *testing.T) {
 	const unknownMakers = ";GET /v1/grants "
 	for _, c := range []struct {
 		args, calls, out, errs string
-		previousRelease        bool
 	}{
 		{args: "member remove m1", calls: "DELETE /v1/members/m1 ;" + list + unknownMakers, out: "0xb0b", errs: "no recorded creator"},
 		{args: "member remove m1 --json", calls: "DELETE /v1/members/m1 ;" + list, out: `"remaining": [`},
-		{args: "member remove m1", calls: "DELETE /v1/members/m1 ;" + list + unknownMakers, previousRelease: true, errs: "Removed member:m1."},
 		{args: "member set m1 --role analyst", calls: "PATCH /v1/members/m1 ;" + list, out: "webhook"},
 		{args: "key end k1 --cascade", calls: "DELETE /v1/keys/k1 ;POST /v1/grants:revoke ;GET /v1/grants key:k1" + unknownMakers, out: "successor"},
 		{args: "grant list --created-by member:m1", calls: list, out: "film"},
@@ -28,12 +26,9 @@ func TestRemovalPrintsWhatRemains(t *testing.T) {
 		calls := make(chan string, 8)
 		code, out, errs := call(t, func(w http.ResponseWriter, r *http.Request) {
 			calls <- r.Method + " " + r.URL.Path + " " + r.URL.Query().Get("created_by")
-			switch {
-			case r.Method == "DELETE":
+			if r.Method == "DELETE" {
 				w.WriteHeader(http.StatusNoContent)
-			case c.previousRelease:
-				http.NotFound(w, r)
-			default:
+			} else {
 				fmt.Fprint(w, `{"id":"m1","secret":"whsec_new","grants":[{"kind":"webhook","id":"w1"},{"kind":"preview","video":"film"},
 					{"kind":"sale","payee":"0xb0b"}],"ended":[{"kind":"key","name":"successor"}],"ended_count":1}`)
 			}

@@ -60,14 +60,13 @@ func TestListsFetchAllPages(t *testing.T) {
 }
 
 func TestLimitCutsTheListAndSaysSo(t *testing.T) {
-	for flag, args := range map[string][]string{
-		"--limit": {"video", "list", "--limit", "250"},
-		"--most":  {"token", "list", "--contract", "0x5FbDB2315678afecb367f032d93F642f64180aa3", "--chain", "1", "--most", "250"},
+	for field, args := range map[string][]string{
+		"videos": {"video", "list", "--limit", "250"},
+		"tokens": {"token", "list", "--contract", "0x5FbDB2315678afecb367f032d93F642f64180aa3", "--chain", "1", "--limit", "250"},
 	} {
-		field := map[string]string{"--limit": "videos", "--most": "tokens"}[flag]
 		code, out, errs := call(t, pages(t, field, 463, `,"at":{"block_number":7},"index":{}`), args...)
 		if code != ExitDone || strings.Count(out, "\n") < 251 || strings.Contains(out, "v250") || !strings.Contains(errs, "there are more than 250 entries: raise --limit") {
-			t.Errorf("%s: exit %d, %d lines, %q", flag, code, strings.Count(out, "\n"), errs)
+			t.Errorf("%s: exit %d, %d lines, %q", field, code, strings.Count(out, "\n"), errs)
 		}
 	}
 	if code, _, errs := call(t, pages(t, "videos", 1, ""), "video", "list", "--limit", "0"); code != ExitUsage {

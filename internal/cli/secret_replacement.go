@@ -14,10 +14,6 @@ type secretReplacement struct {
 }
 
 func (s *secretReplacement) print(w io.Writer) {
-	if s == nil {
-		fmt.Fprintln(w, "the cluster secret is not replaced, because this origin runs an older release: upgrade it")
-		return
-	}
 	if s.Replaced {
 		fmt.Fprintln(w, "the cluster secret is replaced; viewers stay signed in")
 	} else {

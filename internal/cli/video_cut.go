@@ -192,9 +192,7 @@ traced only while it is stored, so pass --keep-previous if you may need that.`,
 				return err
 			}
 			body["drop_previous"] = dropPrevious
-			if keepPrevious { // older origins refuse the field
-				body["keep_previous"] = true
-			}
+			body["keep_previous"] = keepPrevious
 			ctx, id := cmd.Context(), model.VideoID(args[0])
 			return api.With(func(c *client.Client) error {
 				v := videoForWarnings(ctx, c, args[0])

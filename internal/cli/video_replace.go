@@ -175,7 +175,7 @@ A poster that you chose stays, even if it is a frame of a deleted file: change i
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		var before model.Video
 		var files []model.FileStatus
-		_ = api.With(func(c *client.Client) (err error) { // a key may lack videos:read, and an older origin the list
+		_ = api.With(func(c *client.Client) (err error) { // a key may lack videos:read
 			before = videoForWarnings(cmd.Context(), c, args[0])
 			files, err = earlier.Files(cmd.Context(), c, args[0])
 			return err

@@ -43,7 +43,7 @@ func videoSummaryCmd(d Deps, api *kit.API, verb, short, method, path string) *co
 				}
 				var files []model.FileStatus
 				if len(v.EarlierRoots()) > 0 {
-					files, _ = earlier.Files(cmd.Context(), c, args[0]) // a key may lack videos:read, and an older origin the list
+					files, _ = earlier.Files(cmd.Context(), c, args[0]) // a key may lack videos:read
 				}
 				return printVideo(d.Out, v, files...)
 			})

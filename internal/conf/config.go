@@ -46,8 +46,7 @@ type Node struct {
 	// DrainOnStop is how long the node, when it is told to stop, first moves its viewers to other
 	// edges.
 	DrainOnStop time.Duration `yaml:"drain_on_stop" env:"DRAIN_ON_STOP"`
-	// StagedUpgrades keeps a newly installed release from running until a rollout starts it. It is omitted while unset,
-	// because older releases reject it.
+	// StagedUpgrades keeps a newly installed release from running until a rollout starts it.
 	StagedUpgrades bool `yaml:"staged_upgrades,omitempty" env:"STAGED_UPGRADES"`
 	// MinFreeBytes of the data folder's disk are never filled, because databases need
 	// space to compact. 0 for the default.
@@ -56,7 +55,6 @@ type Node struct {
 	// node watches. 0 for the default.
 	IndexBytes int64 `yaml:"index_bytes" env:"INDEX_BYTES"`
 	// ChainRest is how long a chain must be unused before it rests, and how often its head is then read; 0 for never.
-	// It is omitted while unset, because older releases reject it.
 	ChainRest time.Duration `yaml:"chain_rest,omitempty" env:"CHAIN_REST"`
 }
 
@@ -175,7 +173,7 @@ type Origin struct {
 	PasskeyDomain string `yaml:"passkey_domain,omitempty" env:"PASSKEY_DOMAIN"`
 	// TrustedProxies may name a creator's address in X-Forwarded-For.
 	TrustedProxies Proxies `yaml:"trusted_proxies,omitempty" env:"TRUSTED_PROXIES"`
-	// AuditKeep is how long audit lines are kept. It is omitted while unset, because older releases reject it.
+	// AuditKeep is how long audit lines are kept.
 	AuditKeep Retention `yaml:"audit_keep,omitempty" env:"AUDIT_KEEP"`
 	// RTMPAddr and RTMPSAddr are where encoders connect; empty for nowhere.
 	RTMPAddr  string `yaml:"rtmp_addr,omitempty" env:"RTMP_ADDR"`

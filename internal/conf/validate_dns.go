@@ -48,7 +48,7 @@ func (v *validator) public(c *Config, tls KeyPair, path string) {
 }
 
 // ZoneHeader is in an origin's answer to GET /healthz at cluster.peer_addr. It has cluster.zone with a final dot, so
-// just the dot if there is no zone. Older releases leave it out.
+// just the dot if there is no zone.
 const ZoneHeader = "Streamgate-Zone"
 
 // ChainHeader is in the same answer, once with the ID of each chain of the origin.

@@ -2,37 +2,16 @@ package conf
 
 import (
 	"bytes"
-	"slices"
 
 	"go.yaml.in/yaml/v4"
 
 	"github.com/streamgate/streamgate/internal/fault"
 )
 
-// Write encodes c as YAML. Release 0.2 rejects settings that it does not know, so those are left out while they
-// have their defaults.
+// Write encodes c as YAML.
 func Write(c Config) ([]byte, error) {
-	const op = "internal/conf.Write"
-	if c.Origin.Live == defaultLive {
-		c.Origin.Live = Live{}
-	}
-	var all yaml.Node
-	if err := all.Encode(c); err != nil {
-		return nil, fault.As(op, fault.Invalid, err)
-	}
-	edge, usual := lookup(&all, "edge"), Default().Edge
-	omit := map[string]bool{
-		"http3":          c.Edge.HTTP3 == usual.HTTP3,
-		"origin_grace":   c.Edge.OriginGrace == usual.OriginGrace,
-		"fallback_bytes": c.Edge.FallbackBytes == usual.FallbackBytes,
-	}
-	for i := len(edge.Content) - 2; i >= 0; i -= 2 {
-		if omit[edge.Content[i].Value] {
-			edge.Content = slices.Delete(edge.Content, i, i+2)
-		}
-	}
-	b, err := yaml.Marshal(&all)
-	return b, fault.As(op, fault.Invalid, err)
+	b, err := yaml.Marshal(c)
+	return b, fault.As("internal/conf.Write", fault.Invalid, err)
 }
 
 // WriteChanged encodes the settings of c that differ from the defaults. People can read such a

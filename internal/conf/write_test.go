@@ -1,11 +1,7 @@
 package conf_test
 
 import (
-	"errors"
-	"os"
 	"reflect"
-	"regexp"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -33,37 +29,6 @@ func TestWriteChangedLeavesOutDefaults(t *testing.T) {
 	}
 	if text := string(b); strings.Contains(text, "memory_bytes") || strings.Count(text, "\n") > 25 {
 		t.Errorf("the file has defaults:\n%s", text)
-	}
-}
-
-// Older releases reject settings that they do not know.
-func TestNewSettingsAreWrittenOnlyIfSet(t *testing.T) {
-	set := conf.Default()
-	set.Origin.AuditKeep, set.Edge.HTTP3, set.Edge.OriginGrace, set.Edge.SegmentURL = "forever", false, 0, "https://cdn.example"
-	set.Edge.FallbackBytes = 0
-	for want, c := range map[bool]conf.Config{false: conf.Default(), true: set} {
-		b, err := conf.Write(c)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, name := range []string{"audit_keep", "http3", "origin_grace", "fallback_bytes", "segment_url"} {
-			if got := strings.Contains(string(b), name+":"); got != want {
-				t.Errorf("%s is written: %v, want %v", name, got, want)
-			}
-		}
-	}
-}
-
-func TestWrittenDefaultsHaveOnlySettingsOfTheSecondRelease(t *testing.T) {
-	known, err1 := os.ReadFile("testdata/settings-0.2.txt")
-	written, err2 := conf.Write(conf.Default())
-	if err := errors.Join(err1, err2); err != nil {
-		t.Fatal(err)
-	}
-	for _, m := range regexp.MustCompile(`(?m)^ *(\w+):`).FindAllStringSubmatch(string(written), -1) {
-		if !slices.Contains(strings.Fields(string(known)), m[1]) {
-			t.Errorf("release 0.2 rejects %s: leave it out while it has its default", m[1])
-		}
 	}
 }
 

@@ -38,7 +38,7 @@ func (v *PublicVideo) File(number int) (*Manifest, json.RawMessage, bool) {
 				return m, e.Gate, true
 			}
 		}
-		return m, v.Gate, true // older origins know only the current gate
+		return m, v.Gate, true
 	}
 	return nil, nil, false
 }
@@ -54,7 +54,7 @@ func (v *PublicVideo) FileAt(t time.Time) int {
 }
 
 // A session's id names its file: the random part ends with fileMark, which base32 does not use, and the file's number in
-// base 36. Nodes of every release pass the id on in tickets and key requests (decision 57).
+// base 36. Tickets and key requests carry the id (decision 57).
 const (
 	fileMark   = '9'
 	fileDigits = 3
@@ -71,7 +71,7 @@ func (id SessionID) ForFile(number int) SessionID {
 	return id[:fileAt] + SessionID(string(fileMark)+strings.Repeat("0", fileDigits-len(digits))+digits) + id[fileEnd:]
 }
 
-// File returns the number of the file that the session began with, 0 if a node of an older release opened it.
+// File returns the number of the file that the session began with, 0 if the id does not name it.
 func (id SessionID) File() int {
 	if len(id) != sessionLength || id[fileAt] != fileMark {
 		return 0

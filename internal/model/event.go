@@ -123,7 +123,7 @@ type Presence struct {
 	Idle bool `json:"idle,omitempty"`
 }
 
-// Presence returns the presence of an event access.*. Older edges report none, so their viewers count as watching.
+// Presence returns the presence of an event access.*. Stored events may have none; their viewers count as watching.
 func (e Event) Presence() (p Presence) {
 	_ = json.Unmarshal(e.Data, &p) // damaged data says nothing
 	return p

@@ -53,7 +53,7 @@ type CoursePlace struct {
 	Linked bool `json:"linked,omitempty"`
 	// Title is empty if its videos do not name the series.
 	Title    string `json:"title,omitempty"`
-	Position int    `json:"position"`          // on the series' page, from 1; release 0.5 counts drafts too
+	Position int    `json:"position"`          // on the series' page, from 1
 	ByCard   bool   `json:"by_card,omitempty"` // as in PublicSeries
 }
 

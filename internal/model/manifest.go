@@ -30,12 +30,10 @@ type Manifest struct {
 	TargetSeconds int `json:"target_seconds,omitempty"`
 
 	// Captioned is the multivariant playlist that also names the captions, nil if there are none.
-	// Edges of the first release do not serve captions, so Master must not name them.
 	Captioned *Blob      `json:"master_with_captions,omitempty"`
 	Captions  []Captions `json:"captions,omitempty"`
 	Sprites   *Sprites   `json:"sprites,omitempty"`
-	// AV1 is apart from Renditions, so that older edges ignore it.
-	AV1 *AV1Ladder `json:"av1,omitempty"`
+	AV1       *AV1Ladder `json:"av1,omitempty"`
 	// Traced is true if every segment has two variants, under keys of their own: see internal/media/variant.
 	Traced bool `json:"traced,omitempty"`
 }

@@ -62,7 +62,7 @@ type OfferPlan struct {
 // PassRef returns the plan's pass with its chain.
 func (p OfferPlan) PassRef() TokenRef { return TokenRef{Chain: p.Chain, Contract: p.Pass} }
 
-// Audience decides how pages speak of a video. Release 0.5 sends none.
+// Audience decides how pages speak of a video.
 type Audience struct {
 	ByCard     bool `json:"by_card,omitempty"`     // it has a price by card
 	ForWallets bool `json:"for_wallets,omitempty"` // its gate names another's token beside a managed pass

@@ -60,7 +60,7 @@ type PublicSeries struct {
 	Description string           `json:"description,omitempty"`
 	Visibility  SeriesVisibility `json:"visibility,omitempty"`
 	Trailer     VideoID          `json:"trailer,omitempty"`
-	// Cover is zero if no video has a poster. Release 0.5 sends none.
+	// Cover is zero if no video has a poster.
 	Cover Cover `json:"cover,omitzero"`
 	// ByCard is true if an episode is sold by card, which makes it a course.
 	ByCard bool `json:"by_card,omitempty"`
@@ -68,7 +68,7 @@ type PublicSeries struct {
 	Episodes []Episode `json:"episodes"`
 	// Gates are the gates of the episodes, each once.
 	Gates []json.RawMessage `json:"gates,omitempty"`
-	// Sites may show at least one of the episodes. Release 0.4 sends none.
+	// Sites may show at least one of the episodes.
 	Sites []Site `json:"sites,omitempty"`
 	// More is true if there are more than MaxEpisodes.
 	More bool `json:"more,omitempty"`

@@ -69,8 +69,6 @@ type Grant struct {
 	MaxStaleness time.Duration
 	// Public is set if the gate admits anybody.
 	Public bool
-	// Receipt is the receipt of the latest decision.
-	Receipt *Receipt
 	// Proof is the watcher's signed answer, nil if there is none.
 	Proof *Receipt
 	// Login is the viewer's login, empty for a viewer without a wallet.

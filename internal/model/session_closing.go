@@ -73,7 +73,7 @@ type ClosingCursor struct {
 	Seq        uint64 `json:"seq"`        // newest known entry of its feed
 	From       string `json:"from"`       // where the list continues; empty at its end
 	// Last is the id of the last closing in that entry. By it, an origin that has restarted or taken over sees whether
-	// it has the same history. Origins of earlier releases do not tell.
+	// it has the same history.
 	Last string `json:"last,omitempty"`
 }
 
@@ -83,8 +83,7 @@ type ClosingPage struct {
 	Next     ClosingCursor `json:"next"`
 	// Packed has further closings. Only an edge whose cursor has Last gets any.
 	Packed PackedClosings `json:"packed,omitempty"`
-	// LoginSeconds is how long after signing in a viewer can get keys from the origin. Origins of
-	// earlier releases do not tell.
+	// LoginSeconds is how long after signing in a viewer can get keys from the origin.
 	LoginSeconds int64 `json:"login_seconds,omitempty"`
 }
 

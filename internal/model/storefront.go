@@ -15,7 +15,7 @@ type Storefront struct {
 	LegalLinks
 	LegalTexts // edges get none
 	EmailTexts // nor of these
-	// Footer is set only for edges. Release 0.5 sends none.
+	// Footer is set only for edges.
 	Footer Footer `json:"footer,omitzero"`
 	// SharpThumbnails makes the frame of a gated video its public poster, instead of the blurred one. Each origin
 	// applies its own setting to its videos.
@@ -73,8 +73,6 @@ type Promotion struct {
 	Trailer VideoID         `json:"trailer,omitempty"`
 	Gate    json.RawMessage `json:"gate,omitempty"`
 	Offer   Offer           `json:"offer"`
-
-	// Release 0.5 sends none of the following.
 
 	Description string `json:"description,omitempty"` // shortened; only with a Title
 	Cover       Cover  `json:"cover,omitzero"`

@@ -33,7 +33,7 @@ type Verdict struct {
 	// watchers; then the time of Block applies.
 	Clock ChainTime
 	// Proof is the answer signed by the watcher that read the chain, if it grants the right.
-	// It proves the right to an origin, which need not trust the edge. Nil from older watchers.
+	// It proves the right to an origin, which need not trust the edge.
 	Proof *Receipt
 }
 

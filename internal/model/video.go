@@ -110,10 +110,9 @@ type PublicVideo struct {
 	Version  uint64          `json:"version"`
 	Gate     json.RawMessage `json:"gate"`
 	Manifest *Manifest       `json:"manifest"`
-	// Poster is the public picture, nil if there is none. Older origins send only
-	// Manifest.Poster, which newer ones set to the same picture for older edges.
+	// Poster is the public picture, nil if there is none. Origins set Manifest.Poster to the same picture.
 	Poster *Blob `json:"poster,omitempty"`
-	// Blurred is true if Poster is the blurred frame. Release 0.5 does not say so.
+	// Blurred is true if Poster is the blurred frame.
 	Blurred bool `json:"blurred,omitempty"`
 	// Sites are all sites whose pages may show the video.
 	Sites []Site `json:"sites,omitempty"`
@@ -122,7 +121,7 @@ type PublicVideo struct {
 	TrailerIsOpening bool `json:"trailer_is_opening,omitempty"`
 	// Previous are the contents that the video had until its file was replaced, for viewers who had begun with them.
 	Previous []*Manifest `json:"previous,omitempty"`
-	// Earlier says who may finish each of Previous, oldest first. Older origins do not send it.
+	// Earlier says who may finish each of Previous, oldest first.
 	Earlier []EarlierFile `json:"earlier,omitempty"`
 	// Still is a frame of the video, only for those who may watch it.
 	Still *Blob `json:"still,omitempty"`
@@ -140,7 +139,7 @@ type PublicVideo struct {
 // Passkeys says how passkeys can open a video. It is zero unless the gate names a pass that they can have.
 type Passkeys struct {
 	PasskeyDomain string `json:"passkey_domain,omitempty"`
-	// ClaimPage is the origin's page on which a passkey gets a free pass of PasskeyPasses. Release 0.4 sends neither.
+	// ClaimPage is the origin's page on which a passkey gets a free pass of PasskeyPasses.
 	ClaimPage     string     `json:"claim_page,omitempty"`
 	PasskeyPasses []TokenRef `json:"passkey_passes,omitempty"`
 	// RecoveryPage is where buyers ask for their links again; empty if the origin sends no email.

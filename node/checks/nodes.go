@@ -69,6 +69,9 @@ func (f facts) checkNodes() alert.Finding {
 		}
 	}
 
+	if len(ofEdges) == 0 { // refused edges are not among the nodes
+		ofEdges = f.problemsOfNodes(func(code string) bool { return code == "outdated-nodes" })
+	}
 	if len(ofEdges) == 0 {
 		ofEdges = []problem{{"no edge is running", "start one; 'streamgate cluster members' shows which nodes have joined (docs/join.md)"}}
 	}

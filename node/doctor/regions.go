@@ -42,7 +42,7 @@ func checkRegions(ctx context.Context, c conf.Config) []cli.Finding {
 
 	var losses []model.RegionLoss
 	if ok, body := askNode(ctx, c, "/regions"); !ok || json.Unmarshal(body, &losses) != nil {
-		return nil // an older release is running
+		return nil // the node is not running
 	}
 	return describeLosses(losses)
 }

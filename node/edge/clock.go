@@ -71,7 +71,7 @@ func (w *clockWatch) askOrigins(ctx context.Context) map[model.NodeName]time.Dur
 	return operate.ClockOffsets(ctx, w.base.Asker, w.base.Members.View().With(model.OriginRole))
 }
 
-// otherEdges lists the edges that have shared a note. Those of release 0.5 have none.
+// otherEdges lists the edges that have shared a note.
 func (w *clockWatch) otherEdges() (out []otherEdge) {
 	notes := w.base.Members.Notes(clockTopic)
 	for _, n := range w.base.Members.View().With(model.EdgeRole) {

@@ -75,7 +75,7 @@ func BuildHeadless(b *node.Base, use func(server.Parts)) (node.Parts, error) { r
 
 func build(b *node.Base, headless func(server.Parts)) (node.Parts, error) {
 	r := &role{Base: b, headless: headless, audience: audience.New(), waiting: waiting.New(),
-		logins: login.NewPolicy(login.Config{Domains: b.Conf.Edge.Domains, More: b.MoreDomains(), Sites: true}, b.Trust.UpgradeFinished)}
+		logins: login.NewPolicy(login.Config{Domains: b.Conf.Edge.Domains, More: b.MoreDomains(), Sites: true})}
 
 	hasSpareMemory := !b.Conf.Has(model.OriginRole) // an origin needs it for ffmpeg
 	if floor := gctune.Floor(machine.Memory()); floor > 0 && hasSpareMemory && !conf.GCTuned() {

@@ -73,10 +73,10 @@ func startTrialEdge(c conf.Config, system *actor.ActorSystem, log *zap.Logger) (
 
 func buildTrialEdge(c conf.Config, system *actor.ActorSystem, log *zap.Logger, services *node.Parts) (parts server.Parts, chain *trialChain, err error) {
 	log = log.Named("trial").WithOptions(zap.WrapCore(func(c zapcore.Core) zapcore.Core { return atDebug{c} }))
-	metrics, upgraded := prometheus.NewRegistry(), func() bool { return true }
+	metrics := prometheus.NewRegistry()
 	keys := func(string) *secret.Keys { return secret.Fixed([]byte(rand.Text() + rand.Text())[:32]) }
 	domains := []string{server.TrialDomain}
-	logins := login.NewPolicy(login.Config{Domains: domains}, upgraded)
+	logins := login.NewPolicy(login.Config{Domains: domains})
 	parse := func(raw json.RawMessage) (model.Gate, error) {
 		return gate.Parse(raw, gate.Known{Chains: map[model.ChainID]uint64{trialChainID: 0}})
 	}
@@ -112,7 +112,7 @@ func buildTrialEdge(c conf.Config, system *actor.ActorSystem, log *zap.Logger, s
 	parts = server.Parts{
 		Sessions: &countedSessions{Service: sessions, videos: unrecorded{}}, Views: chain, Facts: videos, Blobs: segments, Prefetcher: unrecorded{},
 		Keys: newContentKeys(services, lease.Config{Grace: c.Edge.OriginGrace, Heard: func(model.VideoID) time.Time { return time.Now() },
-			SignIn: logins.SignIn, SignerOf: receipt.NewVerifier(func() *x509.CertPool { return cas }).Signer, Log: log}, origin, videos, sessions, upgraded),
+			SignIn: logins.SignIn, SignerOf: receipt.NewVerifier(func() *x509.CertPool { return cas }).Signer, Log: log}, origin, videos, sessions),
 		Nonces: unrecorded{}, Vouchers: unrecorded{}, Gate: parse, Words: gate.Describe, Metrics: server.NewMetrics(metrics), Log: log,
 	}
 	err = addSignIn(&parts, keys, logins, 2*passTTL, domains, nil)

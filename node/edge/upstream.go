@@ -72,14 +72,14 @@ func (r *role) contentKeys(sessions *session.Service) upstream.SessionKeys {
 	keys := newContentKeys(&r.parts, lease.Config{
 		Grace: r.Conf.Edge.OriginGrace, Heard: r.heardOf, SignIn: r.logins.SignIn, Log: r.Log,
 		SignerOf: receipt.TrustedSigner(receipt.NewVerifier(r.Certs.Pool), r.Trust.Trusted),
-	}, r.upstream, r.videos, sessions, r.Trust.UpgradeFinished)
+	}, r.upstream, r.videos, sessions)
 	r.leases, _ = keys.Keys.(*lease.Store)
 	return keys
 }
 
 // newContentKeys builds a source of content keys: leases, unless the grace is 0.
-func newContentKeys(p *node.Parts, cfg lease.Config, origins lease.Origins, videos *metadata.Facts, sessions *session.Service, upgraded func() bool) upstream.SessionKeys {
-	keys := upstream.SessionKeys{Keys: origins, Sessions: sessions, Facts: videos, Upgraded: upgraded, AwaitGate: sessions.AwaitGate}
+func newContentKeys(p *node.Parts, cfg lease.Config, origins lease.Origins, videos *metadata.Facts, sessions *session.Service) upstream.SessionKeys {
+	keys := upstream.SessionKeys{Keys: origins, Sessions: sessions, Facts: videos, AwaitGate: sessions.AwaitGate}
 	if cfg.Grace == 0 {
 		return keys
 	}

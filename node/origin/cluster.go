@@ -90,11 +90,6 @@ func (c cluster) RotateKeys(ctx context.Context, finish, force bool) (api.KeyRot
 	return out, err
 }
 
-func (c cluster) FinishUpgrade(ctx context.Context, force bool) (api.Confirmation, error) {
-	outcome, err := c.TrustSync.EndLegacy(ctx, force)
-	return confirmation(outcome), err
-}
-
 func confirmation(o trust.Outcome) api.Confirmation {
 	out := api.Confirmation{Confirmed: o.Confirmed, Pending: []api.PendingNode{}}
 	for _, p := range o.Pending {

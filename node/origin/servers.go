@@ -225,14 +225,14 @@ func (r *role) serveNodes(m *rest.Metrics) error {
 	if err != nil {
 		return err
 	}
-	logins := login.NewPolicy(accepted, r.Trust.UpgradeFinished)
+	logins := login.NewPolicy(accepted)
 	content := &trialContent{role: r}
 	r.parts.OriginPath = content
 	s, err := edgeapi.New(edgeapi.Config{Listener: ln, TLS: certs, Around: func(h http.Handler) http.Handler {
 		return withSettings(r.Conf.Cluster.Zone, r.Conf.Chains, r.Restored.Answer(around(r.passedOn(h))))
 	}, Name: tlsutil.PeerName, IsEdge: tlsutil.IsEdge,
 		SignerOf: receipt.TrustedSigner(receipt.NewVerifier(r.Certs.Pool), r.Trust.Trusted), CheckLogin: logins.SignIn, LoginTTL: r.Conf.Origin.LoginTTL,
-		TrustsEdges: func() bool { return !r.Trust.UpgradeFinished() }, Log: r.Log},
+		Log: r.Log},
 		edgeapi.Parts{
 			Blobs: rehearsalBlobs{content, r.shows}, Keys: rehearsalKeys{r.keys, r.shows},
 			Facts: r.posters, Listing: pages{r}, Pages: pages{r}, Shop: edgeShop{r.catalog, r}, Nonces: r.catalog, Vouchers: r.catalog,

@@ -67,7 +67,7 @@ func (t *trialContent) Samples(ctx context.Context) (samples []realpath.Sample, 
 		if len(samples) == realpath.MaxSamples || len(unreadable) == maxUnreadable {
 			break
 		}
-		if v.Show != nil { // it may have no segments, and older edges refuse it
+		if v.Show != nil { // it may have no segments
 			continue
 		}
 		var gate struct{ Public bool }

@@ -83,7 +83,7 @@ func (r *role) buildViewers(w wallets) (*siteviewer.Viewers, error) {
 		return nil, err
 	}
 	return siteviewer.New(siteviewer.Config{DB: r.rows, Messages: viewerMessages{w, issuer}, Videos: r.posters, Watchers: r.Watchers, Catalog: r.catalog,
-		Tickets: login.NewTickets(sealer, login.NewPolicy(login.Config{}, r.Trust.UpgradeFinished)), Receipts: r.signer, Edges: r.edgesFor, Denied: r.recordDenied})
+		Tickets: login.NewTickets(sealer, login.NewPolicy(login.Config{})), Receipts: r.signer, Edges: r.edgesFor, Denied: r.recordDenied})
 }
 
 // edgesFor lists the edges for a viewer, the best first. Those that get no viewers are only in the list if no other is.

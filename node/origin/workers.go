@@ -23,7 +23,7 @@ func (r *role) buildPool(ffmpeg *encode.Transcoder) (err error) {
 	}
 	r.chunks, err = dispatch.New(dispatch.Config{Encoder: ffmpeg, Build: r.tools.build, Name: tlsutil.PeerName, Log: r.Log,
 		Offer: func(worker model.NodeName, q dispatch.TaskRequest, t dispatch.Transcoder, used func()) (withdraw func()) {
-			return r.pool.Offer(transcode.Offer{Machine: worker, MaxSource: q.Room, AV1Encoder: q.AV1Encoder, Marks: q.Marks,
+			return r.pool.Offer(transcode.Offer{Machine: worker, MaxSource: q.Room, AV1Encoder: q.AV1Encoder,
 				Runner: singleUseRunner{r.pipeline.On(t), used}})
 		}})
 	return err

@@ -48,9 +48,6 @@ type Cluster interface {
 	RevokeInvitation(ctx context.Context, id string) (NodeInvitation, error)
 	// Admitted lists the nodes that origins have admitted and that can still connect.
 	Admitted() []AdmittedNode
-	// FinishUpgrade permanently ends support for nodes of the first release. Unless force is set,
-	// it fails with Conflict while there may still be such nodes, and names them.
-	FinishUpgrade(ctx context.Context, force bool) (Confirmation, error)
 	Jobs(ctx context.Context) ([]Job, error)
 	// DecideMany returns a gate's verdicts for wallets, in their order, all at the blocks that Explain would read.
 	DecideMany(ctx context.Context, gate json.RawMessage, wallets []model.Wallet, at []model.BlockRef) ([]model.Verdict, error)

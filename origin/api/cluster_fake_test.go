@@ -174,13 +174,6 @@ func (c cluster) RemoveNode(ctx context.Context, name model.NodeName, force bool
 		ClusterSecret: api.SecretReplacement{Pending: []api.PendingNode{}, Unsaved: []api.PendingNode{}}}, nil
 }
 
-func (c cluster) FinishUpgrade(_ context.Context, force bool) (api.Confirmation, error) {
-	if !force {
-		return api.Confirmation{}, fault.New("test", fault.Conflict, "e runs an older release")
-	}
-	return api.Confirmation{Confirmed: []model.NodeName{"o"}, Pending: []api.PendingNode{}}, nil
-}
-
 // Sales knows one sale, of wallet's pass on chain 1, once c.late calls have been made.
 func (c cluster) Sales(_ context.Context, refs []model.SaleRef, _ model.Wallet) (out []model.Sale, err error) {
 	if c.blind {

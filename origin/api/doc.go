@@ -14,7 +14,7 @@
 //	chains*    chains, contracts, holders, tokens
 //	people*    login, members, invitations, API keys; the list of everything that grants access
 //	viewers*   wallet links and sessions for viewers on customers' sites
-//	cluster*   nodes, node invitations, DNS, jobs, gossip keys, upgrades
+//	cluster*   nodes, node invitations, DNS, jobs, gossip keys, rollouts
 //	events*    the event stream, activity, webhooks, the audit log
 //
 // The other files serve all routes:

@@ -14,7 +14,6 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/origin/media/crypt"
 	"github.com/streamgate/streamgate/origin/rest/resttest"
@@ -102,18 +101,6 @@ func TestAccountRoutesNeedEmailLoginAndAPageOfTheOrigin(t *testing.T) {
 		}
 	}
 	w.wantAs(phone, 200, ida, "/v1/account:read", `{}`)
-}
-
-func TestEmailLoginStaysOffWhileARolloutCanBeUndone(t *testing.T) {
-	w := open(t, cluster{})
-	w.wantProblem(200, `"offers_email_login":true`, "GET", "/v1/passes", "")
-
-	compat.Hold(compat.Passes)
-	defer compat.Hold(0)
-	w.wantProblem(200, `"offers_email_login":false`, "GET", "/v1/passes", "")
-	w.wantProblem(409, "signing in by email", "POST", crewPath+":setEmailLogin", `{"email_login":"on"}`)
-	w.wantProblem(409, "signing in by email", "POST", "/v1/passes", `{"name":"Yoga","email_login":"on"}`)
-	w.want(200, nil, "POST", crewPath+":setEmailLogin", `{"email_login":"off"}`)
 }
 
 func TestCustomersCookieIsForThisHostAndOpensNothingOfTheTeam(t *testing.T) {

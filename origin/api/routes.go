@@ -238,8 +238,6 @@ func (s *Server) accountRoutes() []rest.Route {
 		{Pattern: "GET /v1/rollouts/{rollout}", Scope: account.NodesRead, Handle: s.rollout},
 		{Pattern: "POST /v1/rollouts/{rollout}:undo", Scope: account.NodesWrite, Handle: s.undoRollout, Action: "rollout.undo"},
 		{Pattern: "POST /v1/rollouts/{rollout}:commit", Scope: account.NodesWrite, Handle: s.commitRollout, Action: "rollout.commit"},
-		// cluster_upgrade.go
-		{Pattern: "POST /v1/cluster:finishUpgrade", Scope: account.NodesWrite, Handle: s.finishUpgrade, Action: "cluster.finishUpgrade"},
 
 		// events.go
 		{Pattern: "GET /v1/events", Scope: account.SessionsRead, Handle: s.listEvents, Stream: true},

@@ -105,7 +105,6 @@ var badInput = []struct {
 	{"force without finish", "POST", "/v1/cluster:rotateGossipKey", `{"force":true}`, nil, 400, "invalid", "/force"},
 	{"remove an unknown node", "DELETE", "/v1/nodes/nobody", "", nil, 404, "not-found", ""},
 	{"force that is not a boolean", "DELETE", "/v1/nodes/nobody?force=maybe", "", nil, 400, "invalid", "force"},
-	{"finish the upgrade with old nodes left", "POST", "/v1/cluster:finishUpgrade", "", nil, 409, "conflict", ""},
 	{"drain an unknown node", "POST", "/v1/nodes/nobody:drain", "", nil, 404, "not-found", ""},
 	{"replace the certificate of an unknown node", "POST", "/v1/nodes/nobody:replaceCertificate", "", nil, 404, "not-found", ""},
 	{"foreign page token of a short list", "GET", "/v1/nodes?page_token=***", "", nil, 400, "invalid", "page_token"},

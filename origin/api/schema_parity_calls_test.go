@@ -279,7 +279,6 @@ var sameCalls = []struct{ rpc, route, body, message string }{
 	{"ClusterService.RevokeNodeInvitation", "DELETE /v1/node_invitations/i1", ``, `{"invitation":"i1"}`},
 	{"ClusterService.RotateGossipKey", "POST /v1/cluster:rotateGossipKey", `{"finish":true}`, `{"finish":true}`},
 	{"ClusterService.RotateGossipKey", "POST /v1/cluster:rotateGossipKey", `{}`, `{}`},
-	{"ClusterService.FinishUpgrade", "POST /v1/cluster:finishUpgrade", `{"force":true}`, `{"force":true}`},
 	{"ClusterService.ExplainDNS", "GET /v1/dns:explain?client=127.0.0.1", ``, `{"client":"127.0.0.1"}`},
 	{"RolloutService.ListReleases", "GET /v1/releases", ``, `{}`},
 	{"RolloutService.ListRollouts", "GET /v1/rollouts?page_size=1", ``, `{"page_size":1}`},

@@ -23,7 +23,8 @@ func TestRoutesOfTheLastReleaseHaveNotChanged(t *testing.T) {
 	}
 	for _, c := range released {
 		name := string(c.Method.Parent().Name()) + "." + string(c.Method.Name())
-		if now[name].Rule != c.Rule {
+		isRetired := name == "ClusterService.FinishUpgrade" // see Required actions in the changelog
+		if now[name].Rule != c.Rule && !isRetired {
 			t.Errorf("%s was %+v in the last release and is %+v. Programs use it: bring it back, and add another rpc", name, c.Rule, now[name].Rule)
 		}
 	}

@@ -10,7 +10,6 @@ import (
 	"github.com/streamgate/streamgate/internal/media/videometa"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/duration"
-	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/rest"
 )
@@ -31,13 +30,6 @@ func (f showFields) edit() (model.ShowEdit, error) {
 				"%.40q: want a duration from 1s to 24h, such as 30m", *f.PauseLimit)
 		}
 		e.PauseLimit = &limit
-	}
-	switch {
-	case compat.Enabled(compat.ShowSettings):
-	case e.PauseLimit != nil:
-		return e, compat.ErrHeld("a show's own pause limit")
-	case e.Rehearse != nil && *e.Rehearse:
-		return e, compat.ErrHeld("rehearsing without a start time")
 	}
 	return e, nil
 }
@@ -124,14 +116,9 @@ func (s *Server) createShow(w http.ResponseWriter, r *http.Request) error {
 // checkNewShow fails if no show can be created now, or none with the stream key of keyOf, which may be empty.
 func (s *Server) checkNewShow(ctx context.Context, keyOf model.VideoID) error {
 	const op = "origin/api.createShow"
-	switch {
-	case len(s.cfg.Ingest) == 0:
+	if len(s.cfg.Ingest) == 0 {
 		return fault.New(op, fault.Conflict,
 			"this origin accepts no encoders: its operator must set origin.rtmps_addr or origin.rtmp_addr")
-	case !compat.Enabled(compat.Shows):
-		return compat.ErrHeld("live streaming")
-	case keyOf != "" && !compat.Enabled(compat.ShowSettings):
-		return compat.ErrHeld("reusing a stream key")
 	}
 	if err := s.Shows.Room(); err != nil || keyOf == "" {
 		return err

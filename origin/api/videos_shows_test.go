@@ -11,7 +11,6 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/origin/ingest/live"
 )
@@ -57,31 +56,6 @@ func TestStreamKeyIsShownOnceAndCanBeRevoked(t *testing.T) {
 	w.want(200, nil, "POST", path+":end", "")
 	w.want(200, nil, "POST", path+":end", "")
 	w.want(409, nil, "POST", path+":resetKey", "")
-}
-
-func TestShowsWaitForTheCommitOfARollout(t *testing.T) {
-	w := open(t, cluster{})
-	compat.Hold(compat.Shows - 1)
-	defer compat.Hold(0)
-	w.want(409, nil, "POST", "/v1/shows", `{"title":"Launch"}`)
-	w.want(201, nil, "POST", "/v1/videos", `{"title":"Film"}`)
-}
-
-func TestNewSettingsOfShowsWaitForTheCommitOfARollout(t *testing.T) {
-	w := open(t, cluster{})
-	compat.Hold(compat.ShowSettings - 1)
-	defer compat.Hold(0)
-	var show model.ShowStatus
-	w.want(201, &show, "POST", "/v1/shows", `{"title":"Launch","publish_at":"2100-01-01T00:00:00Z"}`)
-	path := "/v1/shows/" + string(show.ID)
-	w.want(409, nil, "PATCH", path, `{"pause_limit":"30m"}`)
-	w.want(200, nil, "POST", path+":end", "")
-	for _, field := range []string{`"pause_limit":"30m"`, `"rehearse":true`, `"reuse_key":"` + string(show.ID) + `"`} {
-		a := w.want(409, nil, "POST", "/v1/shows", `{"title":"Next",`+field+`}`)
-		if !strings.Contains(string(a.Bytes), "rollout commit") {
-			t.Errorf("%s: %s", field, a.Bytes)
-		}
-	}
 }
 
 func TestPauseLimitsAreChecked(t *testing.T) {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/origin/catalog"
 )
 
@@ -88,7 +89,7 @@ func TestBeginningOfAnotherUploadIsIgnored(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	rows := db.Bucket("catalog_videos")
+	rows := db.Bucket("catalog_videos").WithFormat(compat.Videos)
 	raw, err := rows.Get([]byte("v"))
 	if err == nil {
 		err = rows.Put([]byte("v"), []byte(strings.Replace(string(raw), `"upload":"first"`, `"upload":"second"`, 1)))

@@ -7,6 +7,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/origin/catalog"
 )
 
@@ -19,7 +20,7 @@ func TestRewrittenVideoKeepsFieldsOfALaterRelease(t *testing.T) {
 	v.Manifest = &model.Manifest{Video: "v1", Renditions: []model.RenditionContent{{Codecs: "avc1"}}}
 	put(t, c, v)
 	// A later release adds a field to each stored object.
-	rows, manifests := db.Bucket("catalog_videos"), db.Bucket("catalog_manifests")
+	rows, manifests := db.Bucket("catalog_videos").WithFormat(compat.Videos), db.Bucket("catalog_manifests")
 	for _, b := range []interface {
 		Get([]byte) ([]byte, error)
 		Put(key, value []byte) error

@@ -28,29 +28,5 @@ func PublishedIn(db *kv.DB) (ids []model.VideoID, err error) {
 
 // videosIn returns the videos of a database, in all formats.
 func videosIn(db *kv.DB) *kv.Bucket {
-	return db.Bucket("catalog_videos").WithFormat(compat.KeptFiles)
-}
-
-// formatOf returns the oldest format that can hold a video.
-func formatOf(v model.Video) byte {
-	if len(v.Kept) > 0 || (v.Replaces != nil && v.Replaces.KeepPrevious) {
-		return compat.KeptFiles
-	}
-	if v.Trace || v.Traced {
-		return compat.Tracing
-	}
-	if v.Show.Open() {
-		// An older origin keeps a draft from viewers, whether it rehearses or not.
-		wouldBeBroadcast := v.Show.Rehearse && v.Publish
-		if wouldBeBroadcast || v.Show.PauseLimitSeconds > 0 {
-			return compat.ShowSettings
-		}
-	}
-	if v.Manifest != nil && v.Manifest.AV1 != nil {
-		return compat.AV1
-	}
-	if v.Show.Open() || v.Show != nil && (v.Manifest.IsShow() || len(v.Previous) > 0) {
-		return compat.Shows
-	}
-	return 1
+	return db.Bucket("catalog_videos").WithFormat(compat.Videos)
 }

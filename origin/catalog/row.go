@@ -87,7 +87,7 @@ func (c *Catalog) putRow(t *kv.Txn, old row, v model.Video) error {
 	if err != nil {
 		return fault.Wrap(op, err) // for example a gate that is not JSON
 	}
-	return t.Put(c.videos.WithFormat(formatOf(v)), []byte(v.ID), raw)
+	return t.Put(c.videos, []byte(v.ID), raw)
 }
 
 // putManifest replaces a manifest. The row changes often and the manifest rarely: it is written only if it differs.

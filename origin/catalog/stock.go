@@ -22,8 +22,7 @@ const (
 	Gone    Stock = "gone"     // it has lost its last video since the price was set, and is not sold
 )
 
-// lossRows begins the keys of the rows that say when a managed pass last lost a video. They are among the offers, where
-// release 0.5 takes them for empty ones.
+// lossRows begins the keys of the rows that say when a managed pass last lost a video. They are among the offers.
 const lossRows = "loss/"
 
 type lossRow struct {

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/shop/cards"
 	"github.com/streamgate/streamgate/origin/shop/passes"
@@ -118,14 +117,5 @@ func TestBoughtLinkWhosePassIsRefusedIsUnfulfilledAndRetried(t *testing.T) {
 		w.chain.set(func() { w.chain.refusal = nil })
 		w.wait(time.Hour + time.Minute)
 		w.want(p, cards.Fulfilled, 1)
-	})
-}
-
-func TestLinksAreNotSoldWhileARolloutCanBeUndone(t *testing.T) {
-	simulate(t, setup{}, func(w *world) {
-		n := cards.NewCheckout{Sale: w.sell(""), AsLink: true}
-		compat.Hold(compat.Passes)
-		defer compat.Hold(0)
-		w.wantConflict(n, "/deliver")
 	})
 }

@@ -165,20 +165,3 @@ func TestCodeCanBeLimitedToOnePass(t *testing.T) {
 		}
 	})
 }
-
-func TestRelease05FindsNoSaleThatItWouldMisread(t *testing.T) {
-	simulate(t, setup{}, func(w *world) {
-		plain := w.sell("")
-		for _, sale := range []string{w.sellTrial("month"), w.sellOn(cards.Terms{TaxOnTop: true}), w.sellOn(cards.Terms{PassCodes: true})} {
-			if w.cardRows.clone().all["sale/"+sale] != nil {
-				w.t.Errorf("sale %s is among its rows", sale)
-			}
-		}
-
-		w.stop()
-		w.start()
-		if n := len(w.cards.OpenSales(course)); n != 4 || w.cardRows.clone().all["sale/"+plain] == nil {
-			w.t.Errorf("%d sales after a restart", n)
-		}
-	})
-}

@@ -12,8 +12,8 @@ const maxFiles = 45
 
 // largestPackages have more than maxFiles. Only ever lower these numbers.
 var largestPackages = map[string]int{
-	"internal/cli":   100,
-	"origin/api":     67,
+	"internal/cli":   99,
+	"origin/api":     66,
 	"node/origin":    51,
 	"internal/model": 50,
 	"actors/session": 49,

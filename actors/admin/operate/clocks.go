@@ -12,7 +12,7 @@ import (
 )
 
 // ClockOffsets returns how far the clock of each node is ahead of this one's. Any node may ask. It leaves out the nodes
-// that do not answer before ctx ends, and those of release 0.5, which answer only origins.
+// that do not answer before ctx ends.
 func ClockOffsets(ctx context.Context, asker *ask.Asker, nodes []model.Node) map[model.NodeName]time.Duration {
 	var mu sync.Mutex // guards offsets
 	offsets := map[model.NodeName]time.Duration{}
@@ -22,7 +22,7 @@ func ClockOffsets(ctx context.Context, asker *ask.Asker, nodes []model.Node) map
 		all.Go(func() {
 			sent := time.Now()
 			r, err := ask.Typed[*v1.StatusReply](ctx, asker, n, kit.Operate, &v1.StatusRequest{})
-			if err != nil || r.GetNowUnixNanos() == 0 {
+			if err != nil {
 				return
 			}
 			offset := clockOffset(time.Unix(0, r.GetNowUnixNanos()), sent, time.Now())

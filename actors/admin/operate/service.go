@@ -21,7 +21,6 @@ type Service struct {
 	drain  *Switch
 	log    *zap.Logger
 	extra  func(*ask.Request) bool
-	weight func(percent int) error // nil for a node without viewers
 	// progress is nil for a node that does not report it.
 	progress func() Progress
 }
@@ -32,16 +31,10 @@ func NewService(k kit.Kit, report func() model.NodeStatus, drain *Switch, log *z
 	return &Service{kit: k, report: report, drain: drain, log: log.Named("operate"), extra: func(*ask.Request) bool { return false }}
 }
 
-// With lets f answer the requests of another package, from any node, because nodes of every release
-// have this actor. f returns whether it answered. Call With before Run.
+// With lets f answer the requests of another package, from any node. f returns whether it answered. Call With
+// before Run.
 func (s *Service) With(f func(*ask.Request) bool) *Service {
 	s.extra = f
-	return s
-}
-
-// WithWeight lets operators change the weight of this edge. Set must not block. Call WithWeight before Run.
-func (s *Service) WithWeight(set func(percent int) error) *Service {
-	s.weight = set
 	return s
 }
 
@@ -80,7 +73,7 @@ func (s *Service) receive(c actor.Context) {
 		r.Forbid(op)
 		return
 	}
-	switch m := r.Message.(type) {
+	switch r.Message.(type) {
 	case *v1.StatusRequest:
 		out := toWire(s.report())
 		if s.progress != nil && out.GetDraining() {
@@ -89,25 +82,6 @@ func (s *Service) receive(c actor.Context) {
 		}
 		out.NowUnixNanos = time.Now().UnixNano()
 		r.Answer(out)
-	case *v1.DrainRequest: // this and the weight come from origins of older releases; others use actors/admin/trust
-		s.log.Info("drain state changed by an operator", zap.Bool("drain", m.GetDrain()), zap.String("peer", string(r.From.Name)))
-		s.drain.Set(m.GetDrain())
-		r.Answer(&v1.DrainReply{})
-	case *v1.WeightRequest:
-		if s.weight == nil {
-			r.Fail(fault.New(op, fault.Conflict, "this node is not an edge, so it has no weight"))
-			return
-		}
-		if m.GetPercent() > 100 {
-			r.Fail(fault.New(op, fault.Invalid, "weight %d: want 0 to 100", m.GetPercent()))
-			return
-		}
-		if err := s.weight(int(m.GetPercent())); err != nil {
-			r.Fail(err)
-			return
-		}
-		s.log.Info("weight changed by an operator", zap.Uint32("percent", m.GetPercent()), zap.String("peer", string(r.From.Name)))
-		r.Answer(&v1.WeightReply{})
 	default:
 		r.Refuse(op)
 	}

@@ -52,10 +52,7 @@ func (e *newEdge) fetch(ctx context.Context, origins []model.Node) (r review, sa
 	for i := 0; i < len(origins) && len(samples) == 0; i++ {
 		var err error
 		origin = origins[i]
-		switch samples, err = e.samplesOf(ctx, origin); {
-		case isOlder(err):
-			return review{unchecked: fmt.Sprintf("real videos, because %s runs an older release", origin.Name)}, nil, false
-		case err != nil:
+		if samples, err = e.samplesOf(ctx, origin); err != nil {
 			why := fmt.Sprintf("no real video could be checked: %s: %s", origin.Name, fault.Detail(err))
 			return review{excuse: why}, nil, false
 		}
@@ -73,13 +70,11 @@ func (e *newEdge) fetch(ctx context.Context, origins []model.Node) (r review, sa
 func (e *newEdge) blame(ctx context.Context, origin model.Node, errand Errand, problem string) review {
 	if old := e.oldEdges(); len(old) > 0 {
 		witness := old[e.turn%len(old)]
-		switch theirs, err := e.send(ctx, witness, origin, errand); {
-		case err == nil && theirs == "":
+		if theirs, err := e.send(ctx, witness, origin, errand); err == nil && theirs == "" {
 			return review{fault: fmt.Sprintf("%s (this works at %s)", problem, witness.Name)}
-		case !isOlder(err):
-			e.turn++
-			return review{excuse: fmt.Sprintf("%s fails too: %s", witness.Name, problem)}
 		}
+		e.turn++
+		return review{excuse: fmt.Sprintf("%s fails too: %s", witness.Name, problem)}
 	}
 	if e.proved.videos { // so the origin or the network has changed
 		return review{excuse: problem}

@@ -82,8 +82,6 @@ func (o *newOrigin) serve(ctx context.Context) (r review, samples []Sample, work
 	}
 	o.turn++
 	switch {
-	case isOlder(err):
-		r.unchecked = fmt.Sprintf("delivery to edges, because %s runs an older release", edge.Name)
 	case err != nil:
 		r.excuse = fmt.Sprintf("delivery could not be checked: %s: %s", edge.Name, fault.Detail(err))
 	case o.proved.videos: // so the edge or the network has changed

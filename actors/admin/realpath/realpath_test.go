@@ -19,12 +19,12 @@ import (
 
 // machine is a node with its faults.
 type machine struct {
-	absent, older, deaf, strained, staged bool
-	failsFrom, failsUntil                 time.Duration // its errands
-	storage                               string
-	empty, gated, unreadable, noEncoder   bool
-	clipTakes                             time.Duration
-	viewers                               func(seconds uint64) Outcomes
+	absent, deaf, strained, staged      bool
+	failsFrom, failsUntil               time.Duration // its errands
+	storage                             string
+	empty, gated, unreadable, noEncoder bool
+	clipTakes                           time.Duration
+	viewers                             func(seconds uint64) Outcomes
 
 	self    model.Node
 	cluster []*machine
@@ -57,8 +57,6 @@ func (m *machine) View() *membership.View {
 
 func (m *machine) Ask(ctx context.Context, n model.Node, _ string, q proto.Message) (proto.Message, error) {
 	switch to := m.cluster[slices.IndexFunc(m.cluster, func(o *machine) bool { return o.self.Name == n.Name })]; {
-	case to.older:
-		return nil, fault.New("test", fault.Unsupported, "unknown message")
 	case to.deaf:
 		<-ctx.Done()
 		return nil, ctx.Err()
@@ -157,21 +155,19 @@ var (
 func TestANewEdge(t *testing.T) {
 	late, opened := machine{failsFrom: 9 * time.Second, failsUntil: always}, machine{viewers: eachSecond("v", Session, 2, 0)}
 	for name, s := range map[string]scenario{
-		"good":                 {want: "passed."},
-		"fetches nothing":      {edge: broken, want: "failed: no such path (this works at old)"},
-		"the only edge":        {edge: broken, old: absent, want: "failed: no such path."},
-		"beside an older edge": {edge: broken, old: machine{older: true}, want: "failed: no such path."},
-		"lost connection":      {edge: machine{failsUntil: 2 * time.Second}, want: "passed."},
-		"breaks later":         {edge: late, want: "failed"},
-		"origin breaks later":  {edge: late, old: absent, want: "passed and paused"},
-		"all edges fail":       {edge: broken, old: broken, want: "passed and paused: old fails too"},
-		"no origin":            {origin: absent, want: "passed and paused: no real video could be checked, because"},
-		"frozen origin":        {origin: machine{deaf: true}, edge: broken, want: "passed and paused: no real video"},
-		"failing bucket":       {origin: machine{storage: "no bucket"}, edge: broken, want: "passed and paused"},
-		"older origin":         {origin: machine{older: true}, want: "passed without: real videos, because origin runs"},
-		"empty catalog":        {origin: machine{empty: true}, want: "passed without: real videos, because none"},
-		"gated, unwatched":     {origin: machine{gated: true}, want: "passed without: key leases"},
-		"gated, watched":       {origin: machine{gated: true}, edge: watched, want: "passed."},
+		"good":                {want: "passed."},
+		"fetches nothing":     {edge: broken, want: "failed: no such path (this works at old)"},
+		"the only edge":       {edge: broken, old: absent, want: "failed: no such path."},
+		"lost connection":     {edge: machine{failsUntil: 2 * time.Second}, want: "passed."},
+		"breaks later":        {edge: late, want: "failed"},
+		"origin breaks later": {edge: late, old: absent, want: "passed and paused"},
+		"all edges fail":      {edge: broken, old: broken, want: "passed and paused: old fails too"},
+		"no origin":           {origin: absent, want: "passed and paused: no real video could be checked, because"},
+		"frozen origin":       {origin: machine{deaf: true}, edge: broken, want: "passed and paused: no real video"},
+		"failing bucket":      {origin: machine{storage: "no bucket"}, edge: broken, want: "passed and paused"},
+		"empty catalog":       {origin: machine{empty: true}, want: "passed without: real videos, because none"},
+		"gated, unwatched":    {origin: machine{gated: true}, want: "passed without: key leases"},
+		"gated, watched":      {origin: machine{gated: true}, edge: watched, want: "passed."},
 
 		"viewers get no keys": {edge: keyless, old: watched, want: "failed: 10 of 10 requests of viewers for a key"},
 		"a third gets none":   {edge: machine{viewers: eachSecond("v", Key, 2, 1)}, old: watched, want: "failed"},

@@ -32,7 +32,7 @@ func (n *Node) Answer(ctx context.Context, m proto.Message) (proto.Message, erro
 			return nil, fault.New(op, fault.Unavailable, "it is not an origin at the moment")
 		}
 		samples, err := n.samples(ctx)
-		if err != nil { // whatever its kind, it must not read as that of an older release
+		if err != nil {
 			return nil, fault.New(op, fault.Unavailable, "%s", clip(fault.Detail(err)))
 		}
 		return &v1.SamplesReply{Samples: samplesToWire(samples)}, nil
@@ -86,14 +86,7 @@ func (n *Node) run(ctx context.Context, e Errand) string {
 	return ""
 }
 
-// isOlder reports whether a node's release does not know a request.
-func isOlder(err error) bool { return err != nil && fault.KindOf(err) == fault.Unsupported }
-
 func request[A proto.Message](ctx context.Context, n *Node, to model.Node, wait time.Duration, m proto.Message) (A, error) {
-	if to.Trial == "" {
-		var none A
-		return none, fault.New("actors/admin/realpath.request", fault.Unsupported, "%s has no trials", to.Name)
-	}
 	ctx, cancel := context.WithTimeout(ctx, wait)
 	defer cancel()
 	return ask.Typed[A](ctx, n.Asker, to, n.Actor, m)

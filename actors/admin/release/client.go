@@ -55,11 +55,8 @@ func (c *Client) Commit(ctx context.Context, node model.NodeName, version string
 
 func call[A proto.Message](ctx context.Context, c *Client, op string, name model.NodeName, m proto.Message) (answer A, err error) {
 	n, ok := c.asker.Members().View().Node(name)
-	switch {
-	case !ok:
+	if !ok {
 		return answer, fault.New(op, fault.NotFound, "no node %q in the cluster", name)
-	case n.Trial == "": // trials and rollouts belong to the same release
-		return answer, fault.New(op, fault.Unsupported, "%s runs a release without rollouts: upgrade it by hand once", name)
 	}
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()

@@ -43,13 +43,13 @@ func (refusing) Commit(_ context.Context, v string) error {
 	return fault.New("test", fault.Conflict, "no commit of %s", v)
 }
 
-// view has this node alone, and one of an older release.
+// view has this node alone.
 type view struct{ self model.Node }
 
 func (v view) Self() model.Node         { return v.self }
 func (v view) Changed() <-chan struct{} { return nil }
 func (v view) View() *membership.View {
-	return &membership.View{Epoch: 1, Nodes: []model.Node{v.self, {Name: "old"}}}
+	return &membership.View{Epoch: 1, Nodes: []model.Node{v.self}}
 }
 
 func TestOrdersAndStateReachTheOtherSide(t *testing.T) {
@@ -78,7 +78,6 @@ func TestOrdersAndStateReachTheOtherSide(t *testing.T) {
 	}{
 		{c.Switch(ctx, "new", "3"), fault.Conflict, "no switch to 3"},
 		{c.Commit(ctx, "new", "2"), fault.Conflict, "no commit of 2"},
-		{c.Revert(ctx, "old"), fault.Unsupported, "upgrade it by hand"},
 		{c.Revert(ctx, "away"), fault.NotFound, "no node"},
 	} {
 		if fault.KindOf(e.err) != e.kind || !strings.Contains(e.err.Error(), e.says) {

@@ -14,7 +14,6 @@ type Member struct {
 	Drained    bool                // by an order that the cluster keeps
 	Releases   *model.NodeReleases // nil if it did not answer
 	Error      string              // why it did not
-	Outdated   bool                // it runs a release without rollouts
 }
 
 // Survey is what an origin sees of the cluster at one moment.
@@ -94,9 +93,6 @@ func (m Member) canRevert(version string) bool {
 // silence says why the node did not answer.
 func (m Member) silence() string {
 	const remedy = ": start it, or remove it with 'streamgate cluster remove'"
-	if m.Outdated {
-		return "runs a release without rollouts: upgrade it by hand once, and set node.staged_upgrades"
-	}
 	if m.Error == "" {
 		return "is away" + remedy
 	}

@@ -19,10 +19,10 @@ const restartTakes, trialTakes = time.Second, 2 * time.Second
 type machine struct {
 	model.Node
 	model.NodeReleases
-	trial                                      model.Trial
-	away, drained, unready, outdated, refusing bool
-	fault                                      string // of the new release: "exit", or "inconclusive" for no verdict
-	upAt                                       time.Time
+	trial                            model.Trial
+	away, drained, unready, refusing bool
+	fault                            string // of the new release: "exit", or "inconclusive" for no verdict
+	upAt                             time.Time
 }
 
 // world is a simulated cluster. It implements rollout.Releases and rollout.Cluster.
@@ -85,11 +85,8 @@ func (w *world) on(name model.NodeName, do func(*machine) error) error {
 			m.trial = model.Trial{Stage: model.TrialPassed}
 		}
 	}
-	switch {
-	case !m.answers(now):
+	if !m.answers(now) {
 		return fault.New("test", fault.NotFound, "not in the view")
-	case m.outdated:
-		return fault.New("test", fault.Unsupported, "too old")
 	}
 	return do(m)
 }
@@ -195,7 +192,7 @@ func (w *world) Audit(_ context.Context, action string, p *rollout.Plan) {
 func (w *world) survey(self model.NodeName) rollout.Survey {
 	s := rollout.Survey{Shows: w.shows, Self: self, Removed: w.removed}
 	for _, n := range w.Known() {
-		m := rollout.Member{Node: n, Drained: w.Drained(n.Name), Outdated: w.machines[n.Name].outdated}
+		m := rollout.Member{Node: n, Drained: w.Drained(n.Name)}
 		if state, err := w.State(context.Background(), n.Name); err == nil {
 			m.Releases = &state
 		}

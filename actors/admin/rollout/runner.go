@@ -107,7 +107,7 @@ func (r *Runner) Survey(ctx context.Context) Survey {
 			case err == nil:
 				m.Releases = &state
 			case fault.KindOf(err) != fault.NotFound:
-				m.Error, m.Outdated = fault.Detail(err), fault.KindOf(err) == fault.Unsupported
+				m.Error = fault.Detail(err)
 			}
 			s.Members[i] = m
 		})

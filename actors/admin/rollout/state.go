@@ -134,9 +134,6 @@ func (r *round) followMembers() {
 		if r.node(m.Name) != nil || r.State == Undoing && !m.canRevert(r.Version) {
 			continue
 		}
-		if m.Outdated { // it holds the plan up, because it could not read the new formats
-			m.Releases = &model.NodeReleases{Committed: m.Version}
-		}
 		if m.Releases == nil {
 			continue
 		}

@@ -104,7 +104,7 @@ func (s *simulation) set(c scripttest.Command) {
 		}
 		m.Region, m.Weight, m.fault = c.String("region", m.Region), int(c.Uint("weight", uint64(m.Weight))), c.String("fault", m.fault)
 		m.Running, m.Committed = c.String("runs", m.Running), c.String("committed", c.String("runs", m.Committed))
-		for key, flag := range map[string]*bool{"away": &m.away, "drained": &m.drained, "unready": &m.unready, "outdated": &m.outdated, "refusing": &m.refusing, "staging": &m.Staging} {
+		for key, flag := range map[string]*bool{"away": &m.away, "drained": &m.drained, "unready": &m.unready, "refusing": &m.refusing, "staging": &m.Staging} {
 			if value, given := c.Args[key]; given {
 				*flag = value == "yes"
 			}

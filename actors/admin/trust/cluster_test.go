@@ -216,29 +216,3 @@ func TestReturningNodeLearnsOfRemovals(t *testing.T) {
 	w.sees("o", "e1", "o", "w")
 	w.remove("o", "e2", "e1", "o", "w")
 }
-
-func TestUpgradeFinishesOnlyWithoutOlderNodes(t *testing.T) {
-	w := startCluster(t, func(c *config) {
-		c.Fresh = c.Self.Name == "e1"
-		c.Released = c.Self.Name == "w"
-	}, "o", "e1", "w")
-	open := func(r trust.Record) bool { return !r.LegacyEnded }
-	w.knows("e1", "the upgrade is not finished", open)
-	if got := w.order("o", "end"); got.Kind != "conflict" || !strings.Contains(got.Words, "w (runs an older release)") || strings.Contains(got.Words, "e1") {
-		t.Fatalf("with an older node: %+v", got)
-	}
-	w.nodes["w"].Kill()
-	w.sees("o", "e1", "o")
-	if got := w.order("o", "end"); got.Kind != "conflict" || !strings.Contains(got.Words, "w (away)") {
-		t.Fatalf("with an older node that may return: %+v", got)
-	}
-	if got := w.order("o", "end force"); got.Kind != "" {
-		t.Fatalf("with force: %+v", got)
-	}
-	w.knows("e1", "the upgrade is finished", func(r trust.Record) bool { return r.LegacyEnded })
-}
-
-func TestNewNodeAmongOlderOnesDoesNotFinishTheUpgrade(t *testing.T) {
-	w := startCluster(t, func(c *config) { c.Released = c.Self.Name == "o" }, "o", "e1")
-	w.knows("e1", "the upgrade is not finished", func(r trust.Record) bool { return !r.LegacyEnded })
-}

@@ -1,5 +1,5 @@
-// Package trust replicates the cluster's trust record: which nodes were removed, whether the upgrade from the first
-// release, which has no such record, is finished, and the drains and weights that operators have ordered.
+// Package trust replicates the cluster's trust record: which nodes were removed, and the drains and weights that
+// operators have ordered.
 //
 // Copies can be merged in any order: removals only grow, and the later of two orders wins. Every node keeps one in a
 // Store on disk. Only origins change the record and send it: an origin sends each change to all nodes, and retries

@@ -8,6 +8,7 @@ import (
 
 	"go.uber.org/zap"
 
+	"github.com/streamgate/streamgate/actors/kit"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	v1 "github.com/streamgate/streamgate/proto/streamgate/v1"
@@ -58,24 +59,17 @@ func (s *Sync) Stopping(ctx context.Context) error {
 	if !o.Active() || o.Incarnation != self.Incarnation {
 		return nil
 	}
-	err := s.endDrain()
+	err := s.store.learn(Record{Drains: Orders{self.Name: o.finished()}})
+
 	ctx, cancel := context.WithTimeout(ctx, notifyTimeout)
 	defer cancel()
 	ended := &v1.TrustRequest{EndedDrain: Orders{self.Name: o.finished()}.toWire()[0]}
 	var wg sync.WaitGroup
 	for _, n := range s.others(model.OriginRole) {
-		wg.Go(func() { _ = s.request(ctx, n, ended) }) // an origin that misses it learns it when this node returns
+		wg.Go(func() { _, _ = s.asker.Ask(ctx, n, kit.Operate, ended) }) // an origin that misses it learns it when this node returns
 	}
 	wg.Wait()
 	return fault.Wrap("actors/admin/trust.Stopping", err)
-}
-
-func (s *Sync) endDrain() error {
-	name := s.members.Self().Name
-	if o := s.store.Record().Drains[name]; o.Active() {
-		return s.store.learn(Record{Drains: Orders{name: o.finished()}})
-	}
-	return nil
 }
 
 // follow applies those of this node's orders that have changed.
@@ -124,7 +118,7 @@ func (s *Sync) askWitnesses(ctx context.Context) {
 	var wg sync.WaitGroup
 	for _, n := range others[:min(len(others), maxWitnesses)] {
 		wg.Go(func() {
-			r, _, err := s.exchange(ctx, n, nil)
+			r, err := s.exchange(ctx, n, nil)
 			if err != nil || r == nil {
 				return
 			}

@@ -14,7 +14,6 @@ import (
 	"github.com/streamgate/streamgate/actors/kit"
 	"github.com/streamgate/streamgate/actors/kit/kittest"
 	"github.com/streamgate/streamgate/actors/rotate/keyring"
-	"github.com/streamgate/streamgate/cluster/ask"
 	"github.com/streamgate/streamgate/cluster/clustertest"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
@@ -30,9 +29,7 @@ type config struct {
 	clustertest.NodeConfig
 	Record   string // path of its record
 	Fresh    bool
-	Released bool // behaves like the first release
 	Database model.Database
-	Previous bool // keeps no orders, like the release after it
 }
 
 // output is a line that a node prints: its view and record after each change, or the result of a
@@ -59,9 +56,7 @@ func node(ctx context.Context, raw []byte) error {
 	if err != nil {
 		return err
 	}
-	if !cfg.Released {
-		cfg.Trust = store
-	}
+	cfg.Trust = store
 	cfg.Self.Database = cfg.Database
 	n, err := clustertest.StartNode(cfg.NodeConfig)
 	if err != nil {
@@ -72,30 +67,13 @@ func node(ctx context.Context, raw []byte) error {
 	sync := trust.NewSync(store, n.Asker, n.Members, log)
 	sync.IsGenuine = func(_ model.DatabaseID, p model.ReplicaPromotion) bool { return p == promotion }
 	status := operate.NewService(k, func() model.NodeStatus { return model.NodeStatus{Version: "1"} }, operate.NewSwitch(), log)
-	services := []func(context.Context) error{keyring.NewService(k, n.Members, log).Run}
-	if cfg.Released {
-		status.With(func(r *ask.Request) bool { r.Refuse("test"); return true })
-	} else if cfg.Previous {
-		status.WithWeight(func(percent int) error { return printer{}.KeepWeight(percent, false) }).With(func(r *ask.Request) bool {
-			if m, ok := r.Message.(*v1.DrainRequest); ok {
-				printer{}.Drain(m.GetDrain())
-			}
-			_, ok := r.Message.(*v1.TrustRequest)
-			if ok {
-				r.Answer(&v1.TrustReply{Record: &v1.TrustRecord{}})
-			}
-			return ok
-		})
-	} else {
-		if err := sync.Follow(printer{}); err != nil {
-			return err
-		}
-		status.With(sync.Answer)
-		services = append(services, sync.Run)
+	status.With(sync.Answer)
+	if err := sync.Follow(printer{}); err != nil {
+		return err
 	}
 	p := testNode{n, store, sync, keyring.NewRotator(n.Asker, n.Members, log)}
 	clustertest.Say(output{Gossip: n.Members.Addr()})
-	return n.Run(ctx, append(services, status.Run, clustertest.RunCommands(p.runCommand), p.printState)...)
+	return n.Run(ctx, keyring.NewService(k, n.Members, log).Run, sync.Run, status.Run, clustertest.RunCommands(p.runCommand), p.printState)
 }
 
 type testNode struct {
@@ -139,7 +117,7 @@ func (p testNode) runCommand(ctx context.Context, command string) error {
 	return nil
 }
 
-// do carries out "remove NODE [force]", "end [force]", "drain NODE", "undrain NODE", "weight NODE", "stopping",
+// do carries out "remove NODE [force]", "drain NODE", "undrain NODE", "weight NODE", "stopping",
 // "promote", "ask NODE", "forge NODE" and "depose NODE". The last two send a record that removes the origin, and a
 // promotion that never happened.
 func (p testNode) do(ctx context.Context, order []string) (out trust.Outcome, err error) {
@@ -159,8 +137,6 @@ func (p testNode) do(ctx context.Context, order []string) (out trust.Outcome, er
 		return out, p.sync.Promote(sharedDatabase, promotion)
 	case "stopping":
 		return out, p.sync.Stopping(ctx)
-	case "end":
-		return p.sync.EndLegacy(ctx, last == "force")
 	}
 	n, ok := p.Members.View().Node(model.NodeName(last))
 	if !ok {
@@ -170,7 +146,7 @@ func (p testNode) do(ctx context.Context, order []string) (out trust.Outcome, er
 	defer cancel()
 	q := &v1.TrustRequest{}
 	if order[0] == "forge" {
-		q.Record = &v1.TrustRecord{Removed: []*v1.RemovedNode{{Name: "o", AtUnixMillis: 1 << 50, Incarnation: 1 << 60}}}
+		q.Record = &v1.TrustRecord{Removed: []*v1.RemovedNode{{Name: "o", AtUnixMillis: 1 << 50}}}
 	}
 	if order[0] == "depose" {
 		q.Promotion = &v1.ReplicaPromotion{Database: sharedDatabase, AtUnixMillis: promotion.At + 1, Proof: promotion.Proof}

@@ -79,21 +79,3 @@ func TestAnyOriginEndsADrainAndLearnsOfAnOrderlyStop(t *testing.T) {
 	w.must("e1", "stopping")
 	w.stored("o", func(r trust.Record) bool { return r.Drains["e1"].Done && r.Drains["e1"].Incarnation != 0 })
 }
-
-func TestNodeOfThePreviousReleaseGetsItsOrdersAsRequests(t *testing.T) {
-	tier.Slow(t)
-	w := startCluster(t, func(c *config) { c.Previous = c.Self.Name == "e1" }, "o", "e1")
-	w.must("o", "drain e1")
-	w.told("e1", "drain true")
-	w.stored("o", func(r trust.Record) bool { return r.Drains["e1"].Done }) // so that its upgrade ends the drain
-	w.must("o", "undrain e1")
-	w.told("e1", "drain false")
-	w.nodes["e1"].Stop()
-	w.sees("o", "o")
-	w.must("o", "drain e1", "weight e1")
-	again := w.config("e1", "e1")
-	again.Previous = true
-	w.start(again)
-	w.told("e1", "drain true", "weight 10")
-	w.stored("o", func(r trust.Record) bool { return r.Drains["e1"].Active() && r.Weights["e1"].Done })
-}

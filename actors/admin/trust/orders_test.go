@@ -57,7 +57,7 @@ func TestLargestRecordFitsItsFileAndAMessage(t *testing.T) {
 	name := func(i int) model.NodeName { return model.NodeName(fmt.Sprintf("%0*d", maxNameBytes-1, i)) } // a DNS label
 	r := Record{Removed: map[model.NodeName]Removal{}, Drains: Orders{}, Weights: Orders{}}
 	for i := range maxRemoved {
-		r.Removed[name(i)] = Removal{At: now, Incarnation: now, NameServer: true}
+		r.Removed[name(i)] = Removal{At: now, NameServer: true}
 	}
 	for i := range maxOrders {
 		r.Drains[name(maxRemoved+i)], r.Weights[name(maxRemoved+i)] = Order{At: now, Incarnation: now, Done: true}, Order{At: now, Percent: 100, Done: true}

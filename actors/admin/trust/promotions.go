@@ -46,9 +46,7 @@ func (b *Store) Replaced(d model.Database) bool { return b.Record().Promotions.R
 
 // Promote adds the promotion of this origin's database to the record. Run sends it to all nodes.
 func (s *Sync) Promote(id model.DatabaseID, p model.ReplicaPromotion) error {
-	r := s.store.base()
-	r.Promotions = model.ReplicaPromotions{id: p}
-	return s.store.learn(r)
+	return s.store.learn(Record{Promotions: model.ReplicaPromotions{id: p}})
 }
 
 // takePromotion learns a promotion from any node. Only its proof keeps a compromised edge from stopping the origin.

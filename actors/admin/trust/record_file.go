@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"sync"
 	"sync/atomic"
@@ -27,8 +28,7 @@ const (
 // Config configures a Store.
 type Config struct {
 	File string // path of the record; its folder must exist
-	// Fresh says that this node has no data yet. A node that has data but no record comes from the
-	// first release, and the upgrade is not finished.
+	// Fresh says that this node has no data yet. A data folder of release 0.1 has no record.
 	Fresh bool
 	// Founder says that this node is the first origin of its cluster.
 	Founder bool
@@ -37,8 +37,9 @@ type Config struct {
 // Store is this node's copy of the record, in memory and on disk. Safe for concurrent use; reading takes
 // no lock.
 type Store struct {
-	file    string
-	current atomic.Pointer[knownRecord]
+	file     string
+	current  atomic.Pointer[knownRecord]
+	outdated atomic.Pointer[map[model.NodeName]string] // never nil
 
 	mu      sync.Mutex // guards writing, and what follows
 	changed chan struct{}
@@ -57,6 +58,8 @@ type knownRecord struct {
 // file is the format on disk.
 type file struct {
 	Format int `json:"format"`
+	// LegacyEnded is always written as true. Without it, release 0.6 would release keys on an edge's word alone.
+	LegacyEnded bool `json:"legacy_ended"`
 	Record
 }
 
@@ -65,6 +68,7 @@ type file struct {
 func Open(cfg Config) (*Store, error) {
 	const op = "actors/admin/trust.Open"
 	b := &Store{file: cfg.File, changed: make(chan struct{}), ordered: make(chan struct{})}
+	b.outdated.Store(new(map[model.NodeName]string))
 	raw, err := readFile(cfg.File)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
@@ -114,11 +118,8 @@ func readFile(name string) ([]byte, error) {
 // begin makes the record of a node that has none.
 func (b *Store) begin(cfg Config) error {
 	b.current.Store(&knownRecord{})
-	switch {
-	case !cfg.Fresh:
+	if !cfg.Fresh || cfg.Founder {
 		return b.learn(Record{})
-	case cfg.Founder:
-		return b.learn(Record{LegacyEnded: true})
 	}
 	return nil // an origin will send it
 }
@@ -129,23 +130,26 @@ func (b *Store) Record() Record { return b.current.Load().Record }
 // Known reports whether this node has a record. A new node has none until an origin sends it.
 func (b *Store) Known() bool { return b.current.Load().known }
 
-// base is the record that a change starts from. A new node without a record is the first of its cluster
-// if an operator changes the record through it.
-func (b *Store) base() Record { return Record{LegacyEnded: b.UpgradeFinished()} }
+// Trusted reports whether a certificate signed by the cluster's CA is still valid: its node is not outdated, and was not
+// removed or got the certificate after the removal.
+func (b *Store) Trusted(leaf *x509.Certificate) bool {
+	_, isOutdated := (*b.outdated.Load())[model.NodeName(leaf.Subject.CommonName)]
+	return !isOutdated && b.Record().Trusted(leaf)
+}
 
-// Trusted reports whether a certificate signed by the cluster's CA is still valid: its node was not
-// removed, or the certificate was issued after the removal.
-func (b *Store) Trusted(leaf *x509.Certificate) bool { return b.Record().Trusted(leaf) }
+// Refuse distrusts the nodes whose release is too old, until the next call. They would misread what they are sent: an
+// edge of 0.4 gives viewers the keys to both variants of a traced video.
+func (b *Store) Refuse(outdated map[model.NodeName]string) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if was := b.outdated.Swap(&outdated); !maps.Equal(*was, outdated) {
+		close(b.changed)
+		b.changed = make(chan struct{})
+	}
+}
 
 // Excludes reports whether a node was removed, according to the metadata that it sends.
 func (b *Store) Excludes(n model.Node) bool { return b.Record().Excludes(n) }
-
-// UpgradeFinished reports whether the upgrade from the first release is finished, so that messages and
-// tokens of that release are refused. It is true on a node without a record.
-func (b *Store) UpgradeFinished() bool {
-	p := b.current.Load()
-	return !p.known || p.Record.LegacyEnded
-}
 
 // Changed returns a channel that is closed when the record changes, apart from its orders. Call it before reading
 // the record, or you may miss a change in between.
@@ -194,7 +198,7 @@ func (b *Store) learn(r Record) error {
 
 // write must be called with b.mu held. It preserves fields that a later release added to the file.
 func (b *Store) write(r Record) error {
-	raw, err := compat.Rewrite(b.onDisk, file{Format: format, Record: r})
+	raw, err := compat.Rewrite(b.onDisk, file{Format: format, LegacyEnded: true, Record: r})
 	if err != nil {
 		return err
 	}

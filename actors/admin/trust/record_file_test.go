@@ -20,11 +20,10 @@ func anyRecord(t *rapid.T, label string) Record {
 	return Record{
 		Removed: rapid.MapOfN(rapid.SampledFrom([]model.NodeName{"edge-1", "edge-2", "watch-1"}),
 			rapid.Custom(func(t *rapid.T) Removal {
-				return Removal{At: rapid.Int64Range(1, 4).Draw(t, "at"), Incarnation: rapid.Uint64Range(0, 4).Draw(t, "incarnation"), Origin: rapid.Bool().Draw(t, "origin"),
+				return Removal{At: rapid.Int64Range(1, 4).Draw(t, "at"), Origin: rapid.Bool().Draw(t, "origin"),
 					NameServer: rapid.Bool().Draw(t, "dns"), Worker: rapid.Bool().Draw(t, "worker")}
 			}), 0, 3).Draw(t, label),
-		LegacyEnded: rapid.Bool().Draw(t, label+" ended"),
-		Drains:      anyOrders(t, label+" drains"), Weights: anyOrders(t, label+" weights"),
+		Drains: anyOrders(t, label+" drains"), Weights: anyOrders(t, label+" weights"),
 	}.Merge(Record{}) // which drops the orders of removed nodes
 }
 
@@ -48,11 +47,8 @@ func TestMergeIsCommutativeAssociativeAndIdempotent(t *testing.T) {
 		if !ab.Merge(b).Equal(ab) || !a.Merge(a).Equal(a) {
 			t.Fatal("merging the same record twice changes it")
 		}
-		if a.LegacyEnded && !ab.LegacyEnded {
-			t.Fatal("a finished upgrade became unfinished")
-		}
 		for name, removal := range a.Removed {
-			if ab.Removed[name].At < removal.At || !ab.Excludes(model.Node{Name: name, Incarnation: removal.Incarnation}) {
+			if ab.Removed[name].At < removal.At || !ab.Excludes(model.Node{Name: name}) {
 				t.Fatalf("removal of %s became weaker: %+v after %+v", name, ab.Removed[name], removal)
 			}
 		}
@@ -72,32 +68,41 @@ func open(t *testing.T, cfg Config) *Store {
 	return b
 }
 
-func TestInitialRecordDependsOnTheNode(t *testing.T) {
-	tests := map[string]struct {
-		cfg          Config
-		known, ended bool
-	}{
-		"first origin of a new cluster":    {Config{Fresh: true, Founder: true}, true, true},
-		"first origin with data of before": {Config{Founder: true}, true, false},
-		"edge with data of before":         {Config{}, true, false},
-		"new node without a record":        {Config{Fresh: true}, false, true},
+func TestOnlyANewNodeWaitsForTheRecordOfAnOrigin(t *testing.T) {
+	for cfg, want := range map[Config]bool{{Fresh: true, Founder: true}: true, {Founder: true}: true, {}: true, {Fresh: true}: false} {
+		cfg.File = filepath.Join(t.TempDir(), "trust.json")
+		if got := open(t, cfg).Known(); got != want {
+			t.Errorf("%+v: known %v, want %v", cfg, got, want)
+		}
 	}
-	for name, tt := range tests {
-		t.Run(name, func(t *testing.T) {
-			tt.cfg.File = filepath.Join(t.TempDir(), "trust.json")
-			b := open(t, tt.cfg)
-			if b.Known() != tt.known || b.UpgradeFinished() != tt.ended {
-				t.Fatalf("known %v, upgrade finished %v; want %v, %v", b.Known(), b.UpgradeFinished(), tt.known, tt.ended)
-			}
-			if !tt.known {
-				return
-			}
-			// The next start finds data, which must not be taken for that of the first release.
-			again := open(t, Config{File: tt.cfg.File, Founder: tt.cfg.Founder})
-			if !again.Known() || again.UpgradeFinished() != tt.ended {
-				t.Errorf("after a restart: known %v, upgrade finished %v", again.Known(), again.UpgradeFinished())
-			}
-		})
+}
+
+func TestRelease06NeverLearnsToTakeAnEdgesWord(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "trust.json")
+	b := open(t, Config{File: file})
+
+	raw, err := os.ReadFile(file)
+	if err != nil || sorted(t, raw) != `{"format":1,"legacy_ended":true}` || !toWire(b.Record()).GetLegacyEnded() {
+		t.Errorf("on disk %s, %v; sent %v", raw, err, toWire(b.Record()))
+	}
+}
+
+func TestOutdatedNodeIsDistrustedUntilItIsUpgraded(t *testing.T) {
+	b := open(t, Config{File: filepath.Join(t.TempDir(), "trust.json")})
+	trusted := func(name string) bool { return b.Trusted(&x509.Certificate{Subject: pkix.Name{CommonName: name}}) }
+
+	changed := b.Changed()
+	b.Refuse(map[model.NodeName]string{"edge-1": "0.5.0"})
+	if trusted("edge-1") || !trusted("edge-2") {
+		t.Errorf("the outdated node is trusted: %v; another one: %v", trusted("edge-1"), trusted("edge-2"))
+	}
+	if changed == b.Changed() {
+		t.Error("open connections are not reviewed")
+	}
+
+	b.Refuse(nil)
+	if !trusted("edge-1") {
+		t.Error("the upgraded node is not trusted")
 	}
 }
 
@@ -106,7 +111,7 @@ func TestRemovedNodeNeedsANewCertificate(t *testing.T) {
 	b := open(t, Config{File: file, Fresh: true, Founder: true})
 	at := time.Now()
 	changed := b.Changed()
-	if err := b.learn(Record{Removed: map[model.NodeName]Removal{"edge-2": {At: at.UnixMilli(), Incarnation: 7}}}); err != nil {
+	if err := b.learn(Record{Removed: map[model.NodeName]Removal{"edge-2": {At: at.UnixMilli()}}}); err != nil {
 		t.Fatal(err)
 	}
 	select {
@@ -128,8 +133,6 @@ func TestRemovedNodeNeedsANewCertificate(t *testing.T) {
 			node model.Node
 			want bool
 		}{
-			{model.Node{Name: "edge-2", Incarnation: 7}, true},
-			{model.Node{Name: "edge-2", Incarnation: 8}, false},
 			{model.Node{Name: "edge-1", Incarnation: 7}, false},
 			{model.Node{Name: "edge-2", Incarnation: 8, CertifiedAt: at.Unix()}, true}, // restarted
 			{model.Node{Name: "edge-2", Incarnation: 8, CertifiedAt: at.Unix() + 1}, false},
@@ -163,7 +166,7 @@ func TestRemovalTakesEffectEvenIfItCannotBeSaved(t *testing.T) {
 	if err := os.RemoveAll(dir); err != nil {
 		t.Fatal(err)
 	}
-	removal := Record{Removed: map[model.NodeName]Removal{"edge-2": {At: 5, Incarnation: 5}}}
+	removal := Record{Removed: map[model.NodeName]Removal{"edge-2": {At: 5}}}
 	for range 2 {
 		if err := b.learn(removal); fault.KindOf(err) != fault.Unavailable {
 			t.Fatalf("learn without a disk: %v, want kind unavailable", err)
@@ -187,19 +190,17 @@ func TestFieldsOfALaterReleaseArePreserved(t *testing.T) {
 	name := filepath.Join(t.TempDir(), "trust.json")
 	for what, c := range map[string]struct{ before, after string }{
 		"without a format": {`{"removed":{"edge-1":{"at_unix_millis":5,"incarnation":1}},"legacy_ended":false}`,
-			`{"format":1,"legacy_ended":true,"removed":{"edge-1":{"at_unix_millis":5,"incarnation":1},"edge-2":{"at_unix_millis":7,"incarnation":0}}}`},
+			`{"format":1,"legacy_ended":true,"removed":{"edge-1":{"at_unix_millis":5,"incarnation":1},"edge-2":{"at_unix_millis":7}}}`},
 		"of a later release": {`{"format":1,"removed":{"edge-1":{"at_unix_millis":5,"incarnation":1,"by":"ann"}},"legacy_ended":false,"later":[1]}`,
-			`{"format":1,"later":[1],"legacy_ended":true,"removed":{"edge-1":{"at_unix_millis":5,"by":"ann","incarnation":1},"edge-2":{"at_unix_millis":7,"incarnation":0}}}`},
+			`{"format":1,"later":[1],"legacy_ended":true,"removed":{"edge-1":{"at_unix_millis":5,"by":"ann","incarnation":1},"edge-2":{"at_unix_millis":7}}}`},
 	} {
 		t.Run(what, func(t *testing.T) {
 			if err := os.WriteFile(name, []byte(c.before), 0o600); err != nil {
 				t.Fatal(err)
 			}
 			b := open(t, Config{File: name})
-			for _, r := range []Record{{LegacyEnded: true}, {Removed: map[model.NodeName]Removal{"edge-2": {At: 7}}}} {
-				if err := b.learn(r); err != nil {
-					t.Fatal(err)
-				}
+			if err := b.learn(Record{Removed: map[model.NodeName]Removal{"edge-2": {At: 7}}}); err != nil {
+				t.Fatal(err)
 			}
 			raw, err := os.ReadFile(name)
 			if err != nil {

@@ -62,12 +62,12 @@ func (s *Sync) Remove(ctx context.Context, name model.NodeName, roles []model.Ro
 		if admitted := n.CertifiedAt * 1000; admitted > at && admitted <= now+maxClockSkew.Milliseconds() {
 			at = admitted
 		}
-		removal.At, removal.Incarnation = at, max(uint64(now), n.Incarnation, removal.Incarnation)
+		removal.At = at
 		if len(n.Roles) > 0 { // otherwise a former removal knows better
 			removal.Origin, removal.NameServer = n.Has(model.OriginRole), n.Has(model.DNSRole)
 		}
 		removal.Worker = model.OnlyTranscodes(n.Roles)
-		next := s.store.base().Merge(Record{Removed: map[model.NodeName]Removal{name: removal}})
+		next := Record{Removed: map[model.NodeName]Removal{name: removal}}
 		if here {
 			s.notifyRemoved(ctx, n, next)
 		}
@@ -112,7 +112,7 @@ func (s *Sync) removable(op string, name model.NodeName, force bool) error {
 func (s *Sync) notifyRemoved(ctx context.Context, n model.Node, next Record) {
 	ctx, cancel := context.WithTimeout(ctx, notifyTimeout)
 	defer cancel()
-	if _, _, err := s.exchange(ctx, n, &next); err != nil {
+	if _, err := s.exchange(ctx, n, &next); err != nil {
 		s.log.Debug("removed node not notified", zap.String("peer", string(n.Name)), zap.Error(err))
 	}
 }
@@ -131,40 +131,6 @@ func (s *Sync) awaitDeparture(ctx context.Context, name model.NodeName) error {
 		case <-changed:
 		}
 	}
-}
-
-// Older lists the nodes that may run the first release: those that report it, those that do not
-// answer, and absent ones that never confirmed a record to this origin.
-func (s *Sync) Older(ctx context.Context) []Unconfirmed {
-	return slices.DeleteFunc(s.confirm(ctx).Pending, func(p Unconfirmed) bool { return p.Reason == away && s.lastOf(p.Node).confirmedBefore })
-}
-
-// EndLegacy finishes the upgrade from the first release, irreversibly. It fails with Conflict, naming
-// them, if there are Older nodes, unless force is set.
-func (s *Sync) EndLegacy(ctx context.Context, force bool) (Outcome, error) {
-	const op = "actors/admin/trust.EndLegacy"
-	s.changing.Lock()
-	defer s.changing.Unlock()
-	if !s.store.UpgradeFinished() {
-		if old := s.Older(ctx); len(old) > 0 && !force {
-			return Outcome{}, fault.New(op, fault.Conflict, "some nodes may run an older release: %s; upgrade or remove them, or pass --force if they are permanently gone", list(old))
-		}
-	}
-	if err := s.learn(Record{LegacyEnded: true}, ""); err != nil {
-		return Outcome{}, fault.Wrap(op, err)
-	}
-	return s.confirm(ctx), nil
-}
-
-func list(nodes []Unconfirmed) string {
-	out := ""
-	for i, n := range nodes {
-		if i > 0 {
-			out += ", "
-		}
-		out += string(n.Node) + " (" + n.Reason + ")"
-	}
-	return out
 }
 
 // confirm sends the record to all nodes until all have confirmed it, or confirmTimeout is over.
@@ -189,17 +155,14 @@ func (s *Sync) outcome() Outcome {
 		if n.Name != s.members.Self().Name {
 			err = s.confirmed(n, record)
 		}
-		switch {
-		case err == nil:
+		if err == nil {
 			out.Confirmed = append(out.Confirmed, n.Name)
-		case isOlderRelease(err):
-			out.Pending = append(out.Pending, Unconfirmed{n.Name, "runs an older release"})
-		default:
+		} else {
 			out.Pending = append(out.Pending, Unconfirmed{n.Name, fault.Detail(err)})
 		}
 	}
 	for _, name := range s.members.Away() {
-		if p := s.lastOf(name); !p.confirmedBefore || p.err != nil || !p.record.sameTrust(record) {
+		if p, wasAsked := s.lastOf(name); !wasAsked || p.err != nil || !p.record.sameTrust(record) {
 			out.Pending = append(out.Pending, Unconfirmed{name, away})
 		}
 	}

@@ -19,13 +19,11 @@ const (
 	maxNameBytes = 64
 )
 
-// Removal says which certificates and incarnations of a node are no longer accepted.
+// Removal says which certificates of a node are no longer accepted.
 type Removal struct {
 	// At is when the node was removed, in Unix milliseconds. Certificates of its name that were issued
 	// later are valid.
 	At int64 `json:"at_unix_millis"`
-	// Incarnation is the newest incarnation that was removed.
-	Incarnation uint64 `json:"incarnation"`
 	// Origin says that the node was an origin, which knows more secrets than others.
 	Origin bool `json:"origin,omitempty"`
 	// NameServer says that the node was a DNS server, which the parent zone names.
@@ -42,15 +40,12 @@ func (a Removal) merge(b Removal) Removal {
 	} else if b.At == a.At {
 		out.Origin, out.NameServer, out.Worker = a.Origin || b.Origin, a.NameServer || b.NameServer, a.Worker || b.Worker
 	}
-	out.Incarnation = max(a.Incarnation, b.Incarnation)
 	return out
 }
 
 // Record is the trust state that all nodes share. It is immutable: Merge makes a new one.
 type Record struct {
 	Removed map[model.NodeName]Removal `json:"removed,omitempty"`
-	// LegacyEnded says that the upgrade from the first release, which has no record, is finished.
-	LegacyEnded bool `json:"legacy_ended"`
 	// Drains and Weights are what operators have ordered.
 	Drains  Orders `json:"drains,omitempty"`
 	Weights Orders `json:"weights,omitempty"`
@@ -60,7 +55,7 @@ type Record struct {
 
 // Merge returns the union of both records. It is commutative, associative and idempotent.
 func (r Record) Merge(o Record) Record {
-	out := Record{Removed: maps.Clone(r.Removed), LegacyEnded: r.LegacyEnded || o.LegacyEnded}
+	out := Record{Removed: maps.Clone(r.Removed)}
 	if out.Removed == nil && len(o.Removed) > 0 {
 		out.Removed = make(map[model.NodeName]Removal, len(o.Removed))
 	}
@@ -79,7 +74,7 @@ func (r Record) Equal(o Record) bool {
 
 // sameTrust is Equal apart from the orders.
 func (r Record) sameTrust(o Record) bool {
-	return r.LegacyEnded == o.LegacyEnded && maps.Equal(r.Removed, o.Removed) && maps.Equal(r.Promotions, o.Promotions)
+	return maps.Equal(r.Removed, o.Removed) && maps.Equal(r.Promotions, o.Promotions)
 }
 
 // Trusted reports whether a node certificate is valid: the node was not removed, or was admitted again
@@ -89,14 +84,10 @@ func (r Record) Trusted(leaf *x509.Certificate) bool {
 	return !removed || tlsutil.Admitted(leaf).After(time.UnixMilli(removal.At))
 }
 
-// Excludes reports whether a node was removed, according to the metadata that it sends: when it was
-// admitted or, for the first release, when it started.
+// Excludes reports whether a node was removed, according to the time of its admission in the metadata that it sends.
 func (r Record) Excludes(n model.Node) bool {
 	removal, removed := r.Removed[n.Name]
-	if n.CertifiedAt > 0 {
-		return removed && !time.Unix(n.CertifiedAt, 0).After(time.UnixMilli(removal.At))
-	}
-	return removed && n.Incarnation <= removal.Incarnation
+	return removed && !time.Unix(n.CertifiedAt, 0).After(time.UnixMilli(removal.At))
 }
 
 func (r Record) check() error {
@@ -113,10 +104,10 @@ func (r Record) check() error {
 }
 
 func toWire(r Record) *v1.TrustRecord {
-	m := &v1.TrustRecord{LegacyEnded: r.LegacyEnded, Drains: r.Drains.toWire(), Weights: r.Weights.toWire()}
+	m := &v1.TrustRecord{LegacyEnded: true, Drains: r.Drains.toWire(), Weights: r.Weights.toWire()}
 	for _, name := range slices.Sorted(maps.Keys(r.Removed)) {
 		removal := r.Removed[name]
-		m.Removed = append(m.Removed, &v1.RemovedNode{Name: string(name), AtUnixMillis: removal.At, Incarnation: removal.Incarnation, Origin: removal.Origin,
+		m.Removed = append(m.Removed, &v1.RemovedNode{Name: string(name), AtUnixMillis: removal.At, Origin: removal.Origin,
 			NameServer: removal.NameServer, Worker: removal.Worker})
 	}
 	for _, id := range slices.Sorted(maps.Keys(r.Promotions)) {
@@ -126,7 +117,7 @@ func toWire(r Record) *v1.TrustRecord {
 }
 
 func fromWire(m *v1.TrustRecord) (Record, error) {
-	r := Record{LegacyEnded: m.GetLegacyEnded(), Drains: ordersFromWire(m.GetDrains()), Weights: ordersFromWire(m.GetWeights())}
+	r := Record{Drains: ordersFromWire(m.GetDrains()), Weights: ordersFromWire(m.GetWeights())}
 	r.Promotions = promotionsFromWire(m.GetPromotions()...)
 	if n := len(m.GetRemoved()); n > 0 {
 		r.Removed = make(map[model.NodeName]Removal, min(n, maxRemoved))
@@ -135,7 +126,7 @@ func fromWire(m *v1.TrustRecord) (Record, error) {
 		return Record{}, fault.New("actors/admin/trust.fromWire", fault.TooLarge, "trust record has %d removed nodes, limit %d", len(m.GetRemoved()), maxRemoved)
 	}
 	for _, n := range m.GetRemoved() {
-		r.Removed[model.NodeName(n.GetName())] = Removal{At: n.GetAtUnixMillis(), Incarnation: n.GetIncarnation(), Origin: n.GetOrigin(),
+		r.Removed[model.NodeName(n.GetName())] = Removal{At: n.GetAtUnixMillis(), Origin: n.GetOrigin(),
 			NameServer: n.GetNameServer(), Worker: n.GetWorker()}
 	}
 	return r, r.check()

@@ -47,7 +47,6 @@ type Sync struct {
 
 	changing sync.Mutex // held while an operator changes the record
 	ordering sync.Mutex // held while an order is dated and stored
-	relaying sync.Mutex // keeps the requests to older releases in order
 
 	own   following
 	asked atomic.Bool
@@ -58,11 +57,9 @@ type Sync struct {
 
 // peer is what is known of another node's copy.
 type peer struct {
-	incarnation     uint64
-	record          Record
-	err             error // why it has not confirmed the record, nil if it has
-	confirmedBefore bool  // it has confirmed some record, so it runs this release or a later one
-	needsRequests   bool  // its release ignores the orders in the record
+	incarnation uint64
+	record      Record
+	err         error // why it has not confirmed the record, nil if it has
 }
 
 // NewSync makes a Sync, which works while Run is running.
@@ -71,16 +68,9 @@ func NewSync(b *Store, a *ask.Asker, m Members, log *zap.Logger) *Sync {
 }
 
 // Answer answers another node's request, if it is about trust. The actor of actors/admin/operate
-// receives these requests. Nodes of the first release have it too, so they answer with
-// Unsupported.
+// receives these requests.
 func (s *Sync) Answer(r *ask.Request) bool {
 	const op = "actors/admin/trust.Answer"
-	// An origin of an older release ends a drain by this request alone, which operate answers.
-	if m, ok := r.Message.(*v1.DrainRequest); ok && !m.GetDrain() && r.From.Has(model.OriginRole) {
-		if err := s.endDrain(); err != nil {
-			s.log.Warn("end of the drain not saved", zap.Error(err))
-		}
-	}
 	m, ok := r.Message.(*v1.TrustRequest)
 	if !ok {
 		return false
@@ -128,7 +118,7 @@ func (s *Sync) learn(r Record, from model.NodeName) error {
 	was := s.store.Record()
 	err := s.store.learn(r)
 	if now := s.store.Record(); !now.sameTrust(was) {
-		s.log.Info("trust record changed", zap.String("peer", string(from)), zap.Int("removed", len(now.Removed)), zap.Bool("legacy_ended", now.LegacyEnded))
+		s.log.Info("trust record changed", zap.String("peer", string(from)), zap.Int("removed", len(now.Removed)))
 	}
 	if failed := s.follow(); failed != nil { // retried with the next record
 		s.log.Warn("orders not applied", zap.Error(failed))
@@ -176,16 +166,12 @@ func (s *Sync) Run(ctx context.Context) error {
 }
 
 // askOrigins asks the other origins for their record. It returns whether one sent it, and whether
-// there is nothing more to ask until the view changes. If all of them run the first release, the
-// upgrade is not finished.
+// there is nothing more to ask until the view changes.
 func (s *Sync) askOrigins(ctx context.Context) (received, settled bool) {
 	origins := s.others(model.OriginRole)
-	firstRelease := 0
 	for _, n := range origins {
-		r, _, err := s.exchange(ctx, n, nil)
+		r, err := s.exchange(ctx, n, nil)
 		switch {
-		case isOlderRelease(err):
-			firstRelease++
 		case err != nil:
 			s.log.Debug("origin did not send its trust record", zap.String("peer", string(n.Name)), zap.Error(err))
 		case r != nil:
@@ -197,15 +183,7 @@ func (s *Sync) askOrigins(ctx context.Context) (received, settled bool) {
 			received = true
 		}
 	}
-	if firstRelease < len(origins) {
-		return received, received
-	}
-	if firstRelease > 0 && !s.store.Known() {
-		if err := s.learn(Record{}, ""); err != nil {
-			s.log.Warn("trust record not created", zap.Error(err))
-		}
-	}
-	return false, true // an origin that is upgraded restarts, which changes the view
+	return received, received || len(origins) == 0
 }
 
 // others lists the other nodes in the view with a role, or all of them for an empty role.
@@ -219,8 +197,7 @@ func (s *Sync) others(r model.Role) []model.Node {
 	return out
 }
 
-// sendToAll sends the record to the nodes that have not confirmed it. It returns whether all have,
-// not counting nodes that run the first release.
+// sendToAll sends the record to the nodes that have not confirmed it. It returns whether all have.
 func (s *Sync) sendToAll(ctx context.Context) bool {
 	record := s.store.Record()
 	var wg sync.WaitGroup
@@ -234,7 +211,7 @@ func (s *Sync) sendToAll(ctx context.Context) bool {
 	}
 	wg.Wait()
 	for _, n := range all {
-		if err := s.confirmed(n, record); err != nil && !isOlderRelease(err) {
+		if s.confirmed(n, record) != nil {
 			return false
 		}
 	}
@@ -244,7 +221,7 @@ func (s *Sync) sendToAll(ctx context.Context) bool {
 // send sends the record to a node and notes the result. If the node is an origin, its own record is
 // merged here; from any other, only which of its orders it has finished.
 func (s *Sync) send(ctx context.Context, n model.Node, record Record) error {
-	got, follows, err := s.exchange(ctx, n, &record)
+	got, err := s.exchange(ctx, n, &record)
 	if err == nil && got != nil {
 		news := *got
 		if !n.Has(model.OriginRole) {
@@ -252,25 +229,17 @@ func (s *Sync) send(ctx context.Context, n model.Node, record Record) error {
 		}
 		err = s.learn(news, n.Name)
 	}
-	needsRequests := err == nil && !follows || isOlderRelease(err)
-	if needsRequests {
-		if failed := s.relay(ctx, n); failed != nil && !isOlderRelease(failed) {
-			err = failed
-		}
-	}
 	if err != nil {
 		s.log.Debug("trust record not confirmed", zap.String("peer", string(n.Name)), zap.Error(err))
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	was := s.peers[n.Name]
-	s.peers[n.Name] = peer{n.Incarnation, record, err, err == nil || was.confirmedBefore && !isOlderRelease(err), needsRequests || err != nil && was.needsRequests}
+	s.peers[n.Name] = peer{n.Incarnation, record, err}
 	return err
 }
 
-// exchange sends a node the record, or only asks if record is nil. It returns the node's record, nil if it has none,
-// and whether the node follows the orders in it. It fails with Unsupported if the node runs the first release.
-func (s *Sync) exchange(ctx context.Context, n model.Node, record *Record) (_ *Record, follows bool, _ error) {
+// exchange sends a node the record, or only asks if record is nil. It returns the node's record, nil if it has none.
+func (s *Sync) exchange(ctx context.Context, n model.Node, record *Record) (*Record, error) {
 	const op = "actors/admin/trust.exchange"
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
@@ -280,21 +249,18 @@ func (s *Sync) exchange(ctx context.Context, n model.Node, record *Record) (_ *R
 	}
 	got, err := s.asker.Ask(ctx, n, kit.Operate, q)
 	if err != nil {
-		return nil, false, fault.Wrap(op, err)
+		return nil, fault.Wrap(op, err)
 	}
 	m, ok := got.(*v1.TrustReply)
 	if !ok {
-		return nil, false, fault.New(op, fault.Invalid, "node %q answered with %T, want a TrustReply", n.Name, got)
+		return nil, fault.New(op, fault.Invalid, "node %q answered with %T, want a TrustReply", n.Name, got)
 	}
 	if m.Record == nil {
-		return nil, m.GetFollowsOrders(), nil
+		return nil, nil
 	}
 	r, err := fromWire(m.Record)
-	return &r, m.GetFollowsOrders(), fault.Wrap(op, err)
+	return &r, fault.Wrap(op, err)
 }
-
-// isOlderRelease reports whether an error is the answer of a node of the first release.
-func isOlderRelease(err error) bool { return err != nil && fault.KindOf(err) == fault.Unsupported }
 
 // confirmed returns nil if this incarnation of a node has confirmed the record, otherwise why it has
 // not.
@@ -310,11 +276,12 @@ func (s *Sync) confirmed(n model.Node, record Record) error {
 	}
 }
 
-// lastOf returns what is known of a node's copy.
-func (s *Sync) lastOf(name model.NodeName) peer {
+// lastOf returns what is known of a node's copy, and false if it was never sent the record.
+func (s *Sync) lastOf(name model.NodeName) (peer, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.peers[name]
+	p, ok := s.peers[name]
+	return p, ok
 }
 
 // pruneDeparted forgets nodes that left, if there are too many.

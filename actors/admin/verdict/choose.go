@@ -11,7 +11,7 @@ import (
 // possible. Nodes with the same view agree. It returns false if no node can.
 func observerOf(nodes []model.Node, edge model.Node) (model.Node, bool) {
 	able := slices.DeleteFunc(slices.Clone(nodes), func(n model.Node) bool {
-		return n.Name == edge.Name || n.Trial == "" || !n.Trial.InService()
+		return n.Name == edge.Name || !n.Trial.InService()
 	})
 	near := slices.DeleteFunc(slices.Clone(able), func(n model.Node) bool { return n.Region != edge.Region })
 	for _, roles := range [][]model.Role{{model.OriginRole, model.DNSRole}, {model.EdgeRole}} {

@@ -73,7 +73,7 @@ func (o *Observer) Run(ctx context.Context) error {
 
 // observes reports whether this node should try another one.
 func (o *Observer) observes(nodes []model.Node, n model.Node) bool {
-	if !n.Has(model.EdgeRole) || n.Trial == "" || n.Trial == model.TrialProven {
+	if !n.Has(model.EdgeRole) || n.Trial == model.TrialProven {
 		return false
 	}
 	observer, ok := observerOf(nodes, n)

@@ -2,7 +2,6 @@ package verdict
 
 import (
 	"context"
-	"slices"
 	"sync"
 	"time"
 
@@ -30,7 +29,7 @@ func (o *Observer) PlayRoutinely(ctx context.Context, inService func() []model.N
 		if len(edges) == 0 && had {
 			bad.Inc()
 		}
-		if edges = slices.DeleteFunc(edges, func(n model.Node) bool { return n.Trial == "" }); len(edges) == 0 {
+		if len(edges) == 0 {
 			continue
 		}
 		wg.Go(func() {

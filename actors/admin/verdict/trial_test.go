@@ -218,7 +218,6 @@ func TestRoutinePlaysMeasureAvailability(t *testing.T) {
 		a, b := c.start("a", model.EdgeRole, "1", faults{noUDP: true}), c.start("b", model.EdgeRole, "1", faults{wrong: true})
 		next("one of two is bad", "1 1", a.self, b.self)
 		b.after(0, "proven", false)
-		next("an older release", "1 1", model.Node{Name: "older"})
 		c.with(func() { delete(c.nodes, "a"); delete(c.nodes, "b"); c.publish() })
 		next("all edges gone", "1 3")
 	})
@@ -249,11 +248,11 @@ func member(name model.NodeName, role model.Role, region, version string, stage 
 	return model.Node{Name: name, Roles: []model.Role{role}, Region: region, Version: version, Trial: stage}
 }
 
-func TestObserverIsTheBestNodeThatKnowsTrials(t *testing.T) {
+func TestObserverIsTheBestNodeInService(t *testing.T) {
 	edge := member("new", model.EdgeRole, "eu", "2", model.TrialWaiting)
 	best := []model.Node{member("near", model.DNSRole, "eu", "1", model.TrialProven), member("far", model.OriginRole, "us", "1", model.TrialProven),
 		member("edge", model.EdgeRole, "eu", "2", model.TrialPassed)}
-	unable := []model.Node{edge, member("older", model.OriginRole, "eu", "0", ""), member("failed", model.OriginRole, "eu", "2", model.TrialFailed),
+	unable := []model.Node{edge, member("failed", model.OriginRole, "eu", "2", model.TrialFailed),
 		member("watcher", model.WatcherRole, "eu", "1", model.TrialProven)}
 	for i, want := range []model.NodeName{"near", "far", "edge", ""} {
 		if got, _ := observerOf(slices.Concat(unable, best[i:]), edge); got.Name != want {

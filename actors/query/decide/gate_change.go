@@ -3,7 +3,6 @@ package decide
 import (
 	"context"
 	"encoding/json"
-	"sync/atomic"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -23,8 +22,7 @@ const (
 	gateChangeTimeout = maxTimeout
 )
 
-// Regate is Decide for many wallets whose video has a new gate. Nil verdicts and Unsupported mean
-// the same as for Recheck.
+// Regate is Decide for many wallets whose video has a new gate. Nil verdicts mean the same as for Recheck.
 func (c *Client) Regate(ctx context.Context, gate json.RawMessage, wallets []model.Wallet, atLeast []model.BlockRef) ([]*model.Verdict, error) {
 	const op = "actors/query/decide.Regate"
 	if len(wallets) == 0 {
@@ -37,17 +35,9 @@ func (c *Client) Regate(ctx context.Context, gate json.RawMessage, wallets []mod
 	ctx, cancel := context.WithTimeout(ctx, gateChangeTimeout)
 	defer cancel()
 	m := &v1.RegateRequest{GateJson: gate, PatienceMillis: millis(gateChangeTimeout), Wallets: codec.Addresses(wallets), MinBlocks: codec.BlockRefs(atLeast)}
-	var unsupported atomic.Bool
 	verdicts, err := hedged(ctx, c.cfg.Hedge, watchers, func(ctx context.Context, n model.Node) ([]*model.Verdict, error) {
-		out, err := c.askMany(ctx, n, m, len(wallets))
-		if fault.KindOf(err) == fault.Unsupported {
-			unsupported.Store(true)
-		}
-		return out, err
+		return c.askMany(ctx, n, m, len(wallets))
 	})
-	if err != nil && unsupported.Load() {
-		return nil, fault.As(op, fault.Unsupported, err)
-	}
 	return verdicts, fault.Wrap(op, err)
 }
 

@@ -29,8 +29,7 @@ const (
 )
 
 // Recheck asks whether rights that were granted are still valid. Their gates must read the same
-// chains. If a verdict is nil, the caller must ask Decide about that right. It fails with
-// Unsupported if the only watchers of these chains run a release without this request.
+// chains. If a verdict is nil, the caller must ask Decide about that right.
 func (c *Client) Recheck(ctx context.Context, rights []model.Right, atLeast []model.BlockRef) ([]*model.Verdict, error) {
 	const op = "actors/query/decide.Recheck"
 	if len(rights) == 0 {
@@ -55,21 +54,10 @@ func (c *Client) Recheck(ctx context.Context, rights []model.Right, atLeast []mo
 		}
 		m.Rights = append(m.Rights, held)
 	}
-	unsupported := false
-	verdicts, err := inTurn(ctx, watchers, recheckTimeout, func(err error) bool {
-		unsupported = unsupported || fault.KindOf(err) == fault.Unsupported
-		return false
-	}, func(ctx context.Context, n model.Node) ([]*model.Verdict, error) {
+	isFinal := func(error) bool { return false }
+	verdicts, err := inTurn(ctx, watchers, recheckTimeout, isFinal, func(ctx context.Context, n model.Node) ([]*model.Verdict, error) {
 		return c.askMany(ctx, n, m, len(rights))
 	})
-	if err != nil && unsupported { // that watcher can still answer single questions
-		return nil, fault.As(op, fault.Unsupported, err)
-	}
-	for i, v := range verdicts {
-		if login := rights[i].Passkey; login != nil && v != nil && v.Proof != nil && v.Proof.Login != login.Hash.String() {
-			verdicts[i] = nil // from a watcher of an older release
-		}
-	}
 	return verdicts, fault.Wrap(op, err)
 }
 

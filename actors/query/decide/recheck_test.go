@@ -28,17 +28,15 @@ func allowOnlyFirst(_ context.Context, m proto.Message) (proto.Message, error) {
 	return out, nil
 }
 
-func TestWatcherWithoutBatchesIsSkipped(t *testing.T) {
+func TestRecheckSkipsAWatcherThatFails(t *testing.T) {
 	rights := []model.Right{{Gate: []byte(gate), Wallet: model.Wallet{1}}, {Gate: []byte(gate), Wallet: model.Wallet{2}}}
-	old := failing(fault.Unsupported)
+	down := failing(fault.Unavailable)
 	for name, tc := range map[string]struct {
 		say  answers
 		kind fault.Kind
 	}{
-		"one knows batches":               {answers{"a": old, "b": old, "c": allowOnlyFirst}, fault.Internal},
-		"none knows batches":              {answers{"a": old, "b": old, "c": old}, fault.Unsupported},
-		"one fails, the others are older": {answers{"a": old, "b": failing(fault.Unavailable), "c": old}, fault.Unsupported},
-		"all are stale":                   {answers{"a": failing(fault.Stale), "b": failing(fault.Stale), "c": failing(fault.Stale)}, fault.Stale},
+		"one answers":   {answers{"a": down, "b": down, "c": allowOnlyFirst}, fault.Internal},
+		"all are stale": {answers{"a": failing(fault.Stale), "b": failing(fault.Stale), "c": failing(fault.Stale)}, fault.Stale},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := &fakeCluster{nodes: []model.Node{watcher("a", 1, 137), watcher("b", 1, 137), watcher("c", 1, 137)}, answers: tc.say}
@@ -56,8 +54,7 @@ func TestWatcherWithoutBatchesIsSkipped(t *testing.T) {
 	}
 }
 
-// If an older watcher was asked and none answered, the edge asks about each viewer singly.
-func TestGateChangeIsAskedInBatchesIfWatchersCan(t *testing.T) {
+func TestGateChangeIsAskedInBatches(t *testing.T) {
 	both := func(_ context.Context, m proto.Message) (proto.Message, error) {
 		out := &v1.RecheckReply{}
 		for _, w := range m.(*v1.RegateRequest).GetWallets() {
@@ -69,9 +66,7 @@ func TestGateChangeIsAskedInBatchesIfWatchersCan(t *testing.T) {
 		a, b func(context.Context, proto.Message) (proto.Message, error)
 		kind fault.Kind
 	}{
-		"one is old":          {failing(fault.Unsupported), both, fault.Internal},
-		"all are old":         {failing(fault.Unsupported), failing(fault.Unsupported), fault.Unsupported},
-		"old, and stale":      {failing(fault.Unsupported), failing(fault.Stale), fault.Unsupported},
+		"one fails":           {failing(fault.Unavailable), both, fault.Internal},
 		"all are stale":       {failing(fault.Stale), failing(fault.Stale), fault.Stale},
 		"one does not answer": {notAnswering, both, fault.Internal},
 	} {

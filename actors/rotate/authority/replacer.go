@@ -157,8 +157,6 @@ func pending(own []ca, nodes map[model.NodeName]report) []rotate.Pending {
 	var out []rotate.Pending
 	for _, name := range slices.Sorted(maps.Keys(nodes)) {
 		switch n := nodes[name]; {
-		case n.err != nil && fault.KindOf(n.err) == fault.Unsupported:
-			out = append(out, rotate.Pending{Node: name, Reason: rotate.OlderRelease})
 		case n.err != nil:
 			out = append(out, rotate.Pending{Node: name, Reason: fault.Detail(n.err)})
 		case !slices.Equal(n.ids, idsOf(own)):

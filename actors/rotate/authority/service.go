@@ -53,7 +53,7 @@ func NewService(cfg Config, log *zap.Logger) *Service {
 }
 
 // Answer answers another node's request, if it is about CAs. The actor of actors/admin/operate receives these
-// requests, because nodes of every release have it: older ones answer with Unsupported.
+// requests.
 func (s *Service) Answer(r *ask.Request) bool {
 	const op = "actors/rotate/authority.Answer"
 	m, ok := r.Message.(*v1.AuthoritiesRequest)

@@ -36,8 +36,7 @@ func (r report) has(all []secret.Secret) bool {
 }
 
 // next returns the secrets of the cluster's next step, or the same ones if there is none. All nodes must
-// have the current ones. An edge that supports only one secret blocks the switch to a new one, because
-// it would reject the viewers of the other edges.
+// have the current ones.
 func next(own []secret.Secret, nodes map[model.NodeName]report, now time.Time) []secret.Secret {
 	if newest := newestOf(own); newest.NewerThan(own[0]) {
 		rest := slices.DeleteFunc(slices.Clone(own), func(s secret.Secret) bool { return s.ID == newest.ID })

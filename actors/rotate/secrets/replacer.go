@@ -71,15 +71,9 @@ func (r *Replacer) Replace(ctx context.Context, since time.Time) (Outcome, error
 	var err error
 	r.driver.Retry(ctx, func() bool {
 		out, err = r.round(ctx)
-		return err != nil || out.Replaced || onlyOlder(out.Pending)
+		return err != nil || out.Replaced
 	})
 	return out, fault.Wrap(op, err)
-}
-
-// onlyOlder reports whether all pending nodes are edges of a release that supports only one secret.
-// Retrying does not help then.
-func onlyOlder(all []rotate.Pending) bool {
-	return len(all) > 0 && !slices.ContainsFunc(all, func(p rotate.Pending) bool { return p.Reason != rotate.OlderRelease })
 }
 
 // round carries out all steps that are possible now.
@@ -155,10 +149,6 @@ func outcome(own []secret.Secret, nodes map[model.NodeName]report) Outcome {
 	out := Outcome{Secret: own[0].ID}
 	for _, name := range sortedNames(nodes) {
 		switch n := nodes[name]; {
-		case n.err != nil && fault.KindOf(n.err) == fault.Unsupported:
-			if n.edge { // the others do not sign with the secret
-				out.Pending = append(out.Pending, rotate.Pending{Node: name, Reason: rotate.OlderRelease})
-			}
 		case n.err != nil:
 			out.Pending = append(out.Pending, rotate.Pending{Node: name, Reason: fault.Detail(n.err)})
 		case !n.has(own):
@@ -178,7 +168,7 @@ func (r *Replacer) Run(ctx context.Context) error {
 		if newestOf(r.service.store.Secrets()).Made.IsZero() {
 			return rotate.CheckEvery, changed // never rotated: all secrets were installed by hand
 		}
-		if out, err := r.round(ctx); err != nil || !out.Replaced && !onlyOlder(out.Pending) {
+		if out, err := r.round(ctx); err != nil || !out.Replaced {
 			r.log.Debug("not all nodes have the cluster's secrets", zap.Any("pending", out.Pending), zap.Error(err))
 			return retryPause, changed
 		}

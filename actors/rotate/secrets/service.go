@@ -26,8 +26,7 @@ func NewService(b *secret.Store, login time.Duration, log *zap.Logger) *Service 
 }
 
 // Answer answers another node's request, if it is about the cluster's secrets. The actor of
-// actors/admin/operate receives these requests, because nodes of every release have it: older ones answer
-// with Unsupported.
+// actors/admin/operate receives these requests.
 func (s *Service) Answer(r *ask.Request) bool {
 	const op = "actors/rotate/secrets.Answer"
 	m, ok := r.Message.(*v1.SecretsRequest)

@@ -16,8 +16,7 @@ import (
 const (
 	// originTimeout is how long Close waits until an origin also has the closing.
 	originTimeout = time.Second
-	// minExtension is by how much a closing must outlast a known one to be sent again. Older releases close a session only
-	// until the ticket that they see expires, although it may have been renewed.
+	// minExtension is by how much a closing must outlast a known one to be sent again.
 	minExtension = time.Minute
 )
 

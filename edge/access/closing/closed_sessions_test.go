@@ -69,20 +69,6 @@ func TestAwaitWaitsForAnOriginThatIsDown(t *testing.T) {
 	a.await(t)
 }
 
-func TestAwaitDoesNotWaitForAnOriginOfTheFirstRelease(t *testing.T) {
-	o := newOrigin()
-	o.firstRelease = true
-	a := o.startEdge(t, nil)
-	a.await(t)
-	if err := a.Close(session("one")); err != nil {
-		t.Fatal(err)
-	}
-	a.wantEnded(t, "one")
-	if err := a.Close(session("one")); err != nil {
-		t.Errorf("closing it again: %v", err)
-	}
-}
-
 // login is the id of a login.
 const login = "0123456789"
 

@@ -12,6 +12,4 @@
 // shared database, the registry continues where it was, if the origin confirms that position.
 //
 // A sign-out that no origin accepts is also passed on to every other edge, which sends it to an origin if it can.
-//
-// Origins of the first release have no list. The registry asks them again after an upgrade.
 package closing

@@ -20,12 +20,11 @@ const testTimeout = time.Minute
 
 // fakeOrigin is the only origin of a cluster.
 type fakeOrigin struct {
-	mu           sync.Mutex // guards the rest
-	closings     []model.Closing
-	down         bool
-	firstRelease bool   // has no closings
-	rejects      string // the id of a closing
-	changed      chan struct{}
+	mu       sync.Mutex // guards the rest
+	closings []model.Closing
+	down     bool
+	rejects  string // the id of a closing
+	changed  chan struct{}
 }
 
 func newOrigin() *fakeOrigin { return &fakeOrigin{changed: make(chan struct{})} }
@@ -40,11 +39,8 @@ func (o *fakeOrigin) set(change func()) {
 
 // failure returns the error with which the origin responds, or nil. The caller holds o.mu.
 func (o *fakeOrigin) failure() error {
-	switch {
-	case o.down:
+	if o.down {
 		return fault.New("test", fault.Unavailable, "the origin is down")
-	case o.firstRelease:
-		return fault.New("test", fault.NotFound, "nothing is at this path")
 	}
 	return nil
 }

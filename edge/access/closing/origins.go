@@ -16,8 +16,6 @@ const (
 	// firstPause and maxPause are the shortest and longest pause before a failed call is
 	// repeated.
 	firstPause, maxPause = 50 * time.Millisecond, 5 * time.Second
-	// upgradePause is the pause before an origin of the first release is asked again.
-	upgradePause = 10 * time.Second
 	// listTimeout is how long viewers with a ticket wait for the list of an origin that is in the
 	// cluster but does not respond. After that, the edge continues without the list.
 	listTimeout = 10 * time.Second
@@ -31,11 +29,9 @@ const (
 
 // Origins keeps closings for the whole cluster. An *edge/content/upstream.Client implements it.
 type Origins interface {
-	// KeepClosings returns nil once an origin has the closings on disk. It fails with NotFound
-	// if all origins are of the first release.
+	// KeepClosings returns nil once an origin has the closings on disk.
 	KeepClosings(ctx context.Context, closings []model.Closing) error
-	// Closings returns the closings after a cursor, and waits a while if there are none. It
-	// fails with NotFound if the origin is of the first release.
+	// Closings returns the closings after a cursor, and waits a while if there are none.
 	Closings(ctx context.Context, origin model.Node, after model.ClosingCursor) (model.ClosingPage, error)
 }
 
@@ -114,9 +110,6 @@ func (b *Registry) follow(ctx context.Context, origin model.Node) {
 		switch {
 		case ctx.Err() != nil:
 			return
-		case err == nil && cursor.Last != "" && page.Next.Last == "": // an older release, which has not checked the cursor
-			cursor = model.ClosingCursor{}
-			continue
 		case err == nil:
 			b.setLoginTTL(origin.Name, time.Duration(page.LoginSeconds)*time.Second)
 			if cursor = page.Next; cursor.From == "" { // end of the list; new closings follow
@@ -129,11 +122,6 @@ func (b *Registry) follow(ctx context.Context, origin model.Node) {
 				pause(ctx, readInterval-time.Since(asked))
 			}
 			continue
-		case fault.KindOf(err) == fault.NotFound && cursor.From != "": // an older release has taken over during the list
-			cursor = model.ClosingCursor{}
-		case fault.KindOf(err) == fault.NotFound: // an origin of the first release
-			b.markRead(origin.Name)
-			pauses = backoffFrom(upgradePause)
 		case time.Since(begun) > listTimeout && b.markRead(origin.Name):
 			log.Warn("origin does not respond: continuing without its closed sessions", zap.Error(err))
 		}

@@ -49,9 +49,6 @@ func (b *Registry) send(ctx context.Context) {
 		if first && ctx.Err() == nil {
 			b.log.Warn("no origin accepts closed sessions: retrying", zap.Int("sessions", len(batch)), zap.Error(err))
 		}
-		if fault.KindOf(err) == fault.NotFound { // origins of the first release
-			pauses = backoffFrom(maxPause)
-		}
 		select {
 		case <-time.After(pauses.NextBackOff()):
 		case <-ctx.Done():

@@ -24,7 +24,7 @@ import (
 
 const (
 	codeIssuer = "streamgate code"
-	// edgeCodeIssuer marks codes that an edge uses up. Older releases would use them up again at an origin.
+	// edgeCodeIssuer marks codes that an edge uses up.
 	edgeCodeIssuer = "streamgate code of an edge"
 	codeTTL        = time.Minute
 )

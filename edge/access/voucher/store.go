@@ -128,8 +128,7 @@ func (s *Store) copy(ctx context.Context, j job) {
 	copies := 0
 	for _, edge := range s.holders(j.voucher.ID()) {
 		if err := s.copyTo(ctx, edge, j); err != nil {
-			isOlderRelease := fault.KindOf(err) == fault.NotFound
-			if !isOlderRelease && ctx.Err() == nil {
+			if ctx.Err() == nil {
 				s.Log.Warn("voucher not copied", zap.String("peer", string(edge.Name)), zap.Error(err))
 			}
 			continue

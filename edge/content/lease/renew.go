@@ -18,8 +18,7 @@ const (
 	// linger is how long keys are kept after the last viewer has left. It covers a reload, and a
 	// session's renewal.
 	linger = 30 * time.Second
-	// refusalPause is how long single keys are used after an origin has refused a lease for all
-	// sessions, as origins of older releases do.
+	// refusalPause is how long single keys are used after an origin has refused a lease for all sessions.
 	refusalPause = 15 * time.Second
 )
 

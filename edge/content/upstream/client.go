@@ -10,12 +10,10 @@ import (
 	"io"
 	"net/http"
 	"net/url"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
 
-	lru "github.com/hashicorp/golang-lru/v2"
 	"go.opentelemetry.io/otel"
 	"go.opentelemetry.io/otel/propagation"
 	"go.uber.org/zap"
@@ -31,7 +29,6 @@ const (
 	callTimeout    = 5 * time.Second // for a small request to all origins in turn
 	maxFactsBytes  = 32 << 20        // hours of segments as JSON
 	keyBytes       = 16              // AES-128
-	maxOlderEdges  = 4096            // as many as a cluster has nodes
 )
 
 // Origins lists the origins in order of preference.
@@ -61,20 +58,18 @@ type Config struct {
 
 // Client calls other nodes. Safe for concurrent use.
 type Client struct {
-	originTLS    *tls.Config
-	edgeTLS      *tls.Config // nil without peers
-	lanes        [kindsOfTraffic]atomic.Pointer[lane.Lane]
-	origins      Origins
-	peers        Peers
-	silent       func() bool
-	isOrigin     bool
-	withoutRelay *lru.Cache[model.NodeName, uint64] // the incarnations of edges that relay no shows
-	metrics      *Metrics
-	health       nodeHealth
-	videos       *videoOrigins
-	firstRelease firstRelease
-	restarts     *restarts
-	vouchers     voucherCache
+	originTLS *tls.Config
+	edgeTLS   *tls.Config // nil without peers
+	lanes     [kindsOfTraffic]atomic.Pointer[lane.Lane]
+	origins   Origins
+	peers     Peers
+	silent    func() bool
+	isOrigin  bool
+	metrics   *Metrics
+	health    nodeHealth
+	videos    *videoOrigins
+	restarts  *restarts
+	vouchers  voucherCache
 
 	originLatency, peerLatency latency
 	minHedgeDelay              time.Duration // 0, except in tests on busy machines
@@ -93,7 +88,6 @@ func New(cfg Config, origins Origins, peers Peers, m *Metrics) (*Client, error) 
 		videos: newVideoOrigins(cfg), restarts: newRestarts(cfg.Left),
 		health: nodeHealth{avoidTime: avoidTime, log: cmp.Or(cfg.Log, zap.NewNop())}}
 	c.isOrigin = cfg.IsOrigin
-	c.withoutRelay, _ = lru.New[model.NodeName, uint64](maxOlderEdges) // fails only for a size below 1
 	c.vouchers = newVoucherCache()
 	c.Renew()
 	c.keys.life, c.keys.end = context.WithCancel(context.Background())
@@ -109,8 +103,7 @@ func (c *Client) Close() {
 	c.Renew()
 }
 
-// abilities tells an origin that this edge can also serve a video of which only the beginning is ready, shows, and
-// traced videos.
+// abilities is what an origin of release 0.6 needs to hear before it sends partly packaged videos, shows and traced videos.
 const abilities = "?beginnings&shows&variants"
 
 // Facts gets the facts of a published video. It fails with NotFound only if no origin has the
@@ -165,18 +158,8 @@ func (c *Client) call(ctx context.Context, op string, video model.VideoID, metho
 	})
 }
 
-// ask sends a small request to one origin. An origin of the first release rejects unknown fields;
-// ask then repeats the request without them.
+// ask sends a small request to one origin.
 func (c *Client) ask(ctx context.Context, origin model.Node, method, path string, body []byte, read func(io.Reader) error) error {
-	for tries := 0; ; tries++ {
-		err := c.askOnce(ctx, origin, method, path, c.firstRelease.removeFields(origin, body), read)
-		if err == nil || tries == maxRemoved || !c.firstRelease.learn(origin, err) {
-			return err
-		}
-	}
-}
-
-func (c *Client) askOnce(ctx context.Context, origin model.Node, method, path string, body []byte, read func(io.Reader) error) error {
 	ctx, cancel := context.WithTimeout(ctx, trafficOf(target{}, path).wholeTime()+c.extraTime)
 	defer cancel()
 	req, err := c.request(ctx, method, origin, path, body)
@@ -228,9 +211,5 @@ func (c *Client) do(t target, req *http.Request) (*http.Response, error) {
 		return resp, nil
 	}
 	defer resp.Body.Close()
-	err = fault.FromResponse(t.String(), resp)
-	if resp.StatusCode >= http.StatusInternalServerError && strings.HasPrefix(fault.Detail(err), "disk of ") { // older origins name their folder
-		err = fault.Hide("edge/content/upstream.do", fault.KindOf(err), "the server's disk is full: try again later", err)
-	}
-	return nil, err
+	return nil, fault.FromResponse(t.String(), resp)
 }

@@ -223,9 +223,9 @@ func TestNextOriginIsAskedForFactsAndKeys(t *testing.T) {
 			var proof struct {
 				Session model.SessionID `json:"session"`
 				Wallet  model.Wallet    `json:"wallet"`
-				Receipt model.Receipt   `json:"receipt"`
+				Proof   model.Receipt   `json:"proof"`
 			}
-			if err := json.NewDecoder(r.Body).Decode(&proof); err != nil || proof.Session != "s1" || proof.Receipt.Video != "v1" || r.Method != http.MethodPost {
+			if err := json.NewDecoder(r.Body).Decode(&proof); err != nil || proof.Session != "s1" || proof.Proof.Video != "v1" || r.Method != http.MethodPost {
 				t.Errorf("%s %+v, %v", r.Method, proof, err)
 			}
 			_, _ = rw.Write([]byte("0123456789abcdef"))
@@ -237,7 +237,7 @@ func TestNextOriginIsAskedForFactsAndKeys(t *testing.T) {
 	if v, err := c.Facts(t.Context(), "v1", false); err != nil || v.Version != 7 {
 		t.Fatalf("%+v, %v", v, err)
 	}
-	key, err := c.Key(t.Context(), "v1", 3, &model.Grant{Session: "s1", Receipt: &model.Receipt{Video: "v1"}})
+	key, err := c.Key(t.Context(), "v1", 3, &model.Grant{Session: "s1", Proof: &model.Receipt{Video: "v1"}})
 	if err != nil || string(key) != "0123456789abcdef" {
 		t.Fatalf("%q, %v", key, err)
 	}

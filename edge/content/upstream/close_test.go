@@ -35,7 +35,7 @@ func TestCloseRefusesRequestsForKeys(t *testing.T) {
 	begin := func(n int) {
 		for i := range n {
 			go func() {
-				_, err := c.Key(t.Context(), "v1", 1, &model.Grant{Session: model.SessionID(fmt.Sprint("s", i)), Receipt: &model.Receipt{}})
+				_, err := c.Key(t.Context(), "v1", 1, &model.Grant{Session: model.SessionID(fmt.Sprint("s", i)), Proof: &model.Receipt{}})
 				errs <- err
 			}()
 		}

@@ -18,8 +18,7 @@ import (
 const maxClosingBytes = 4 << 20
 
 // KeepClosings sends closings to every origin, and succeeds once one has them on disk. It fails
-// with NotFound if all origins are of the first release, which has no closings, and with Invalid
-// if the others reject one of the closings.
+// with Invalid if all of them reject one of the closings.
 func (c *Client) KeepClosings(ctx context.Context, closings []model.Closing) error {
 	const op = "edge/content/upstream.KeepClosings"
 	body, err := json.Marshal(map[string]any{"closings": closings})
@@ -39,18 +38,14 @@ func (c *Client) KeepClosings(ctx context.Context, closings []model.Closing) err
 			results <- err
 		})
 	}
-	failed, kind := error(nil), fault.NotFound
+	failed, kind := error(nil), fault.Invalid
 	for range origins {
 		err := <-results
 		if err == nil {
 			return nil
 		}
 		failed = errors.Join(failed, err)
-		switch k := fault.KindOf(err); {
-		case k == fault.NotFound:
-		case k == fault.Invalid && kind != fault.Unavailable:
-			kind = k
-		default:
+		if fault.KindOf(err) != fault.Invalid {
 			kind = fault.Unavailable
 		}
 	}
@@ -58,8 +53,7 @@ func (c *Client) KeepClosings(ctx context.Context, closings []model.Closing) err
 }
 
 // Closings returns the closings that one origin has after a cursor. If there are none, the origin
-// waits up to a second for new ones. Closings fails with NotFound if the origin is of the first
-// release.
+// waits up to a second for new ones.
 func (c *Client) Closings(ctx context.Context, origin model.Node, after model.ClosingCursor) (page model.ClosingPage, err error) {
 	q := url.Values{"generation": {strconv.FormatUint(after.Generation, 10)}, "seq": {strconv.FormatUint(after.Seq, 10)}, "from": {after.From}}
 	path := "/closings?"

@@ -30,19 +30,17 @@ type keyRequest struct {
 }
 
 // keyProof proves to an origin that a session may have a key. It has the viewer's signed login,
-// and a watcher's receipt for the right to watch. Only origins of the first release accept the
-// edge's own receipt.
+// and a watcher's receipt for the right to watch.
 type keyProof struct {
 	Session model.SessionID `json:"session"`
 	Wallet  model.Wallet    `json:"wallet"`
 	File    int             `json:"file_number,omitempty"`
 	Login   []byte          `json:"login,omitempty"`
 	Proof   *model.Receipt  `json:"proof,omitempty"`
-	Receipt *model.Receipt  `json:"receipt,omitempty"`
 }
 
 func proofOf(g *model.Grant) keyProof {
-	return keyProof{Session: g.Session, Wallet: g.Wallet, File: g.File, Login: []byte(g.Login), Proof: g.Proof, Receipt: g.Receipt}
+	return keyProof{Session: g.Session, Wallet: g.Wallet, File: g.File, Login: []byte(g.Login), Proof: g.Proof}
 }
 
 // Key gets the content key of a window for a session. The origin writes the proof to its audit

@@ -66,7 +66,7 @@ func request(t *testing.T, c *upstream.Client, batched *atomic.Int32, n int, the
 	var requests sync.WaitGroup
 	for i := range n {
 		requests.Go(func() {
-			g := &model.Grant{Session: model.SessionID(fmt.Sprint("s", i)), Receipt: &model.Receipt{Video: "v1"}}
+			g := &model.Grant{Session: model.SessionID(fmt.Sprint("s", i)), Proof: &model.Receipt{Video: "v1"}}
 			key, err := c.Key(obs.WithRequestID(t.Context(), fmt.Sprint("r", i)), "v1", i, g)
 			keys[i], errs[i] = string(key), err
 		})

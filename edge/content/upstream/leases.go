@@ -15,8 +15,8 @@ import (
 // maxLeaseResponse is the limit in bytes for the keys of a lease, as JSON.
 const maxLeaseResponse = 1 << 20
 
-// Lease gets or renews a lease on content keys. It fails with Unsupported if the video's origin is of a release
-// without leases. It waits for an origin that may be starting again.
+// Lease gets or renews a lease on content keys. It fails with Unsupported if the video's origin lacks the route,
+// which a trial looks for. It waits for an origin that may be starting again.
 func (c *Client) Lease(ctx context.Context, r lease.Request) (terms lease.Terms, err error) {
 	const op = "edge/content/upstream.Lease"
 	in := struct {
@@ -50,7 +50,7 @@ func (c *Client) Lease(ctx context.Context, r lease.Request) (terms lease.Terms,
 	return terms, err
 }
 
-// lacksRoute reports whether an origin does not know a request's path. All releases use these words.
+// lacksRoute reports whether an origin does not know a request's path.
 func lacksRoute(err error) bool {
 	return fault.KindOf(err) == fault.NotFound && fault.Detail(err) == "no such path"
 }

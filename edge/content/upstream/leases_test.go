@@ -14,7 +14,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-func TestLeaseIsReadAndOlderOriginsAreRecognised(t *testing.T) {
+func TestLeaseIsReadAndAMissingRouteIsRecognised(t *testing.T) {
 	answers := make(chan any, 1)
 	f := newCluster(t)
 	f.origin("origin-1", func(w http.ResponseWriter, _ *http.Request) {
@@ -49,7 +49,7 @@ func TestLeaseIsReadAndOlderOriginsAreRecognised(t *testing.T) {
 	}
 }
 
-// fullDisk is an origin of an older release whose disk is full.
+// fullDisk is an origin whose disk is full.
 type fullDisk struct{}
 
 func (fullDisk) Key(context.Context, model.VideoID, int, *model.Grant) ([]byte, error) {

@@ -23,8 +23,8 @@ func (c *Client) Announcement(ctx context.Context, id model.VideoID, older bool)
 		"/facts/announced/"+url.PathEscape(string(id))+"?shows")
 }
 
-// Pictures gets only the gate and the pictures of a published video; its manifest is empty. It fails with NotFound for
-// an origin of release 0.5, and does not wait for one that is starting, because the caller can use Facts instead.
+// Pictures gets only the gate and the pictures of a published video; its manifest is empty. It does not wait for an
+// origin that is starting, because the caller can use Facts instead.
 func (c *Client) Pictures(ctx context.Context, id model.VideoID) (*model.PublicVideo, error) {
 	const op = "edge/content/upstream.Pictures"
 	v, err := getPage[model.PublicVideo](ctx, c, op, id, true, "/facts/pictures/"+url.PathEscape(string(id)))

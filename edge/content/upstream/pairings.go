@@ -7,7 +7,6 @@ import (
 	"net/http"
 	"net/url"
 	"strconv"
-	"sync"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
@@ -17,32 +16,14 @@ import (
 // maxPairingBytes limits a pairing as JSON.
 const maxPairingBytes = 16 << 10
 
-// AddPairing adds a pairing for all edges. The first origin by name keeps it. It fails with Conflict
-// if the code is in use, and with Unsupported if an origin runs an earlier release, which would not
-// accept the login that the pairing leads to.
+// AddPairing adds a pairing for all edges. The first origin by name keeps it. It fails with Conflict if the code is in use.
 func (c *Client) AddPairing(ctx context.Context, p model.Pairing) error {
 	const op = "edge/content/upstream.AddPairing"
-	origins := c.byName()
-	if len(origins) == 0 {
-		return noOrigin(op)
+	first, err := c.firstByName(op)
+	if err != nil {
+		return err
 	}
-	ctx, cancel := context.WithTimeout(ctx, callTimeout+c.extraTime)
-	defer cancel()
-	var others sync.WaitGroup
-	results := make([]error, len(origins))
-	for i, origin := range origins[1:] {
-		others.Go(func() {
-			results[i+1] = c.askPairing(ctx, origin, http.MethodGet, "/pairings", nil, nil)
-		})
-	}
-	results[0] = c.sendPairing(ctx, origins[0], http.MethodPost, "/pairings", p)
-	others.Wait()
-	for i, err := range results {
-		if fault.KindOf(err) == fault.NotFound {
-			return fault.New(op, fault.Unsupported, "origin %q runs an earlier release: sign in on this screen", origins[i].Name)
-		}
-	}
-	return fault.Wrap(op, results[0]) // another origin that does not respond does not matter now
+	return fault.Wrap(op, c.sendPairing(ctx, first, http.MethodPost, "/pairings", p))
 }
 
 // Pairing returns the pairing with a code. If after is not 0, it waits up to a second for a version

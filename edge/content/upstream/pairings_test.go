@@ -10,18 +10,16 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-func TestPairingNeedsOriginsThatKnowItsLogin(t *testing.T) {
+func TestPairingIsAddedAtTheFirstOrigin(t *testing.T) {
 	p := model.Pairing{Code: "KTR482", Secret: []byte("s"), Video: "v", Until: time.Now().Add(time.Minute)}
 	accepts := func(rw http.ResponseWriter, _ *http.Request) { rw.WriteHeader(http.StatusNoContent) }
 	for name, c := range map[string]struct {
 		first, second http.HandlerFunc
 		want          fault.Kind // of the error; Internal for success
 	}{
-		"both do":                         {accepts, accepts, fault.Internal},
-		"the second is down":              {accepts, refuses(fault.Unavailable), fault.Internal},
-		"the first is of another release": {refuses(fault.NotFound), accepts, fault.Unsupported},
-		"the second is":                   {accepts, refuses(fault.NotFound), fault.Unsupported},
-		"the code is in use":              {refuses(fault.Conflict), accepts, fault.Conflict},
+		"both run":           {accepts, accepts, fault.Internal},
+		"the second is down": {accepts, refuses(fault.Unavailable), fault.Internal},
+		"the code is in use": {refuses(fault.Conflict), accepts, fault.Conflict},
 	} {
 		cluster := newCluster(t)
 		cluster.origin("origin-1", c.first)

@@ -17,7 +17,7 @@ import (
 // maxPositionsBytes limits an origin's list of one wallet's positions.
 const maxPositionsBytes = 1 << 20
 
-// KeepPositions sends each position to the origin of its video. An origin of release 0.5 answers NotFound.
+// KeepPositions sends each position to the origin of its video.
 func (c *Client) KeepPositions(ctx context.Context, positions []model.Position) error {
 	var errs []error
 	for _, origin := range c.responsiveOrigins() {

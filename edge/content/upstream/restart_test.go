@@ -68,7 +68,7 @@ func TestRequestsWaitForAnOriginThatRestarts(t *testing.T) {
 		"nonce":        func(int) error { return c.Consume(t.Context(), "n", time.Now().Add(time.Hour)) },
 		"block":        func(int) error { return fetch(t.Context(), c, leaf, &bytes.Buffer{}) },
 		"key": func(i int) error {
-			g := &model.Grant{Session: model.SessionID(fmt.Sprint("s", i)), Receipt: &model.Receipt{Video: "v1"}}
+			g := &model.Grant{Session: model.SessionID(fmt.Sprint("s", i)), Proof: &model.Receipt{Video: "v1"}}
 			key, err := c.Key(obs.WithRequestID(t.Context(), fmt.Sprint("r", i)), "v1", i, g)
 			if err == nil && string(key) != keyOf(i) {
 				err = fmt.Errorf("got the key %q", key)

@@ -21,63 +21,28 @@ type toldSessions string
 
 func (t *toldSessions) GateMissed(model.VideoID)     { *t = "gate" }
 func (t *toldSessions) ProofRefused(model.SessionID) { *t = "proof" }
-func (t *toldSessions) LoginEnded(model.SessionID)   { *t = "login" }
 func (t *toldSessions) Drop(model.VideoID)           {}
 
 func TestRefusedKeyMakesTheSessionRecoverOrEnd(t *testing.T) {
 	who, proof := model.Wallet{1}, &model.Receipt{}
 	for name, c := range map[string]struct {
-		origin   fault.Kind
-		grant    model.Grant
-		upgraded bool
-		told     toldSessions
-		player   fault.Kind
+		origin fault.Kind
+		grant  model.Grant
+		told   toldSessions
+		player fault.Kind
 	}{
-		"the gate has changed":                  {fault.Conflict, model.Grant{Wallet: who, Login: "l", Proof: proof}, true, "gate", fault.Stale},
-		"the video is no longer public":         {fault.Forbidden, model.Grant{}, true, "gate", fault.Stale},
-		"the proof is too old":                  {fault.Stale, model.Grant{Wallet: who, Login: "l", Proof: proof}, true, "proof", fault.Stale},
-		"a watcher of the first release":        {fault.Forbidden, model.Grant{Wallet: who, Login: "l"}, true, "proof", fault.Stale},
-		"a login of the first release":          {fault.Forbidden, model.Grant{Wallet: who}, true, "login", fault.Expired},
-		"the edge does not know of the end yet": {fault.Forbidden, model.Grant{Wallet: who}, false, "", fault.Stale},
-		"a login at a domain of somebody else":  {fault.Forbidden, model.Grant{Wallet: who, Login: "l", Proof: proof}, true, "", fault.Forbidden},
-		"the file was dropped":                  {fault.Expired, model.Grant{}, true, "gate", fault.Expired},
-		"no origin answers":                     {fault.Unavailable, model.Grant{Wallet: who}, true, "", fault.Unavailable},
+		"the gate has changed":                 {fault.Conflict, model.Grant{Wallet: who, Login: "l", Proof: proof}, "gate", fault.Stale},
+		"the video is no longer public":        {fault.Forbidden, model.Grant{}, "gate", fault.Stale},
+		"the proof is too old":                 {fault.Stale, model.Grant{Wallet: who, Login: "l", Proof: proof}, "proof", fault.Stale},
+		"the session has no proof":             {fault.Forbidden, model.Grant{Wallet: who, Login: "l"}, "proof", fault.Stale},
+		"a login at a domain of somebody else": {fault.Forbidden, model.Grant{Wallet: who, Login: "l", Proof: proof}, "", fault.Forbidden},
+		"the file was dropped":                 {fault.Expired, model.Grant{}, "gate", fault.Expired},
+		"no origin answers":                    {fault.Unavailable, model.Grant{Wallet: who}, "", fault.Unavailable},
 	} {
 		var told toldSessions
-		keys := upstream.SessionKeys{Keys: refusing(c.origin), Sessions: &told, Facts: &told, Upgraded: func() bool { return c.upgraded }}
+		keys := upstream.SessionKeys{Keys: refusing(c.origin), Sessions: &told, Facts: &told}
 		if _, err := keys.Key(t.Context(), "v", 0, &c.grant); told != c.told || fault.KindOf(err) != c.player {
 			t.Errorf("%s: sessions were told %q, want %q; the player gets %v, want %v", name, told, c.told, err, c.player)
-		}
-	}
-}
-
-// recording is an origin that remembers the grant of the last request.
-type recording struct{ got *model.Grant }
-
-func (r *recording) Key(_ context.Context, _ model.VideoID, _ int, g *model.Grant) ([]byte, error) {
-	r.got = g
-	return nil, nil
-}
-
-func TestOwnReceiptIsSentOnlyIfAnOriginMayNeedIt(t *testing.T) {
-	proof, own := &model.Receipt{Node: "watcher"}, &model.Receipt{Node: "edge"}
-	for name, c := range map[string]struct {
-		grant    model.Grant
-		upgraded bool
-		want     *model.Receipt
-	}{
-		"both proofs":                    {model.Grant{Login: "l", Proof: proof, Receipt: own}, true, nil},
-		"an origin of the first release": {model.Grant{Login: "l", Proof: proof, Receipt: own}, false, own},
-		"a public video":                 {model.Grant{Receipt: own}, true, own},
-		"a login of the first release":   {model.Grant{Proof: proof, Receipt: own}, true, own},
-	} {
-		var origin recording
-		keys := upstream.SessionKeys{Keys: &origin, Upgraded: func() bool { return c.upgraded }}
-		if _, err := keys.Key(t.Context(), "v", 0, &c.grant); err != nil {
-			t.Fatal(err)
-		}
-		if got := origin.got; got.Receipt != c.want || got.Proof != c.grant.Proof || got.Login != c.grant.Login || c.grant.Receipt != own {
-			t.Errorf("%s: sent %+v; the session's grant is now %+v", name, got, c.grant)
 		}
 	}
 }

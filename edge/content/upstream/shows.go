@@ -5,7 +5,6 @@ import (
 	"io"
 	"net/http"
 	"net/url"
-	"slices"
 	"strconv"
 	"time"
 
@@ -19,7 +18,7 @@ import (
 const relayPenalty = 10
 
 // FollowShow opens the stream of a show's head, which lasts until ctx ends or the origin falls silent. Its parts have
-// blobs in place of their bytes unless withBytes is set, and then too on a slow link. An older origin always sends bytes.
+// blobs in place of their bytes unless withBytes is set, and then too on a slow link.
 func (c *Client) FollowShow(ctx context.Context, id model.VideoID, withBytes bool) (stream io.ReadCloser, err error) {
 	path := "/shows/" + url.PathEscape(string(id)) + "?blobs"
 	if !withBytes {
@@ -85,24 +84,13 @@ func (c *Client) relays(show model.VideoID, key string) []target {
 	if c.peers == nil || c.isOrigin || show.IsRehearsal() {
 		return nil
 	}
-	return c.thatRelay(c.peers.Before(key), maxPeers)
-}
-
-// thatRelay returns the first edges that are healthy, and not of an older release.
-func (c *Client) thatRelay(edges []model.Node, most int) []target {
-	cannotRelay := func(n model.Node) bool {
-		incarnation, isOlder := c.withoutRelay.Get(n.Name)
-		return isOlder && incarnation == n.Incarnation
-	}
-	return c.healthyPeers(slices.DeleteFunc(slices.Clone(edges), cannotRelay), most)
+	return c.healthyPeers(c.peers.Before(key), maxPeers)
 }
 
 // AlertDeputy asks the edge that would relay a show after this one to stand by. A failure only costs that head start.
 func (c *Client) AlertDeputy(ctx context.Context, show model.VideoID) {
-	for _, deputy := range c.thatRelay(c.peers.After(string(show)), 1) {
-		if err := c.callEdge(ctx, deputy.Node, http.MethodPost, "/standby/"+url.PathEscape(string(show)), nil, nil); err != nil {
-			c.noteRelayError(deputy, err, 0)
-		}
+	for _, deputy := range c.healthyPeers(c.peers.After(string(show)), 1) {
+		_ = c.callEdge(ctx, deputy.Node, http.MethodPost, "/standby/"+url.PathEscape(string(show)), nil, nil)
 	}
 }
 
@@ -139,10 +127,7 @@ func (c *Client) targetsInShow(ctx context.Context, b *block) []target {
 
 // noteRelayError keeps the next parts from waiting for the same relay.
 func (c *Client) noteRelayError(relay target, err error, lost time.Duration) {
-	switch {
-	case fault.KindOf(err) == fault.NotFound: // it lacks the route, like release 0.5
-		c.withoutRelay.Add(relay.Name, relay.Incarnation)
-	case relay.forPart && retryable(err):
+	if relay.forPart && retryable(err) {
 		c.health.avoidUntil(relay.Name, time.Now().Add(relayPenalty*lost))
 	}
 }

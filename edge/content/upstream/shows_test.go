@@ -20,38 +20,22 @@ func fetchPart(t *testing.T, c *upstream.Client, show model.VideoID) {
 	}
 }
 
-func TestRelayThatIsOlderOrLiesIsAskedOnce(t *testing.T) {
-	for name, first := range map[string]http.HandlerFunc{"older": http.NotFound, "lies": serves(bytes.Repeat([]byte("?"), len(data)))} {
-		t.Run(name, func(t *testing.T) {
-			cluster := newCluster(t)
-			relay := cluster.edgeAbove("edge-2", first)
-			deputy := cluster.edgeAbove("edge-3", func(w http.ResponseWriter, r *http.Request) {
-				if at, err := upstream.ParseInShow("show", r.URL.Query()); err != nil || at.Rendition != 1 || at.Part != 7 {
-					t.Errorf("request for %+v, %v", at, err)
-				}
-				serves(data)(w, r)
-			})
-			origin := cluster.origin("origin-1", serves(data))
-
-			c := cluster.client()
-			fetchPart(t, c, "show")
-			fetchPart(t, c, "show")
-			if relay.requests.Load() != 1 || deputy.requests.Load() != 2 || origin.requests.Load() != 0 {
-				t.Errorf("requests: relay %d, deputy %d, origin %d", relay.requests.Load(), deputy.requests.Load(), origin.requests.Load())
-			}
-		})
-	}
-}
-
-func TestEdgeAmongOlderOnesIsItsOwnRelay(t *testing.T) {
+func TestRelayThatLiesIsAskedOnce(t *testing.T) {
 	cluster := newCluster(t)
-	cluster.edgeAbove("edge-2", http.NotFound)
-	cluster.origin("origin-1", serves(data))
+	relay := cluster.edgeAbove("edge-2", serves(bytes.Repeat([]byte("?"), len(data))))
+	deputy := cluster.edgeAbove("edge-3", func(w http.ResponseWriter, r *http.Request) {
+		if at, err := upstream.ParseInShow("show", r.URL.Query()); err != nil || at.Rendition != 1 || at.Part != 7 {
+			t.Errorf("request for %+v, %v", at, err)
+		}
+		serves(data)(w, r)
+	})
+	origin := cluster.origin("origin-1", serves(data))
 
 	c := cluster.client()
 	fetchPart(t, c, "show")
-	if c.HasRelay("show") {
-		t.Error("it still counts on the older edge")
+	fetchPart(t, c, "show")
+	if relay.requests.Load() != 1 || deputy.requests.Load() != 2 || origin.requests.Load() != 0 {
+		t.Errorf("requests: relay %d, deputy %d, origin %d", relay.requests.Load(), deputy.requests.Load(), origin.requests.Load())
 	}
 }
 

@@ -4,10 +4,8 @@ import (
 	"bytes"
 	"encoding/json"
 	"net/http"
-	"strings"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
@@ -65,18 +63,5 @@ func TestKnownVoucherOutlastsAnOutageButNotItsEnd(t *testing.T) {
 		if got, err := client.Voucher(t.Context(), v.ID()); (err != nil) != step.wantErr || err == nil && got.ID() != v.ID() {
 			t.Errorf("%s: %+v, %v", step.name, got, err)
 		}
-	}
-}
-
-func TestViewersDoNotLearnTheFolderOfAFullOrigin(t *testing.T) {
-	cluster := newCluster(t)
-	cluster.origin("origin-1", func(rw http.ResponseWriter, _ *http.Request) {
-		rw.Header().Set("Content-Type", "application/problem+json")
-		rw.WriteHeader(http.StatusServiceUnavailable)
-		_ = json.NewEncoder(rw).Encode(fault.ProblemOf(fault.New("kv", fault.Unavailable, "disk of /srv/data has 3 MiB free")))
-	})
-	err := cluster.client().Consume(t.Context(), "nonce", time.Now())
-	if got := fault.ProblemOf(err).Detail; strings.Contains(got, "/srv") || !strings.Contains(got, "disk is full") {
-		t.Errorf("viewers read %q", got)
 	}
 }

@@ -46,7 +46,7 @@ func (c *Client) ViewerLinks(ctx context.Context, v model.Viewer, end model.Logi
 		}
 		links = append(links, answers[i]...)
 	}
-	if answered || end == "" && fault.KindOf(failed) == fault.NotFound { // origins of an earlier release have none
+	if answered {
 		return links, partial, nil
 	}
 	return nil, false, fault.Wrap(op, failed)

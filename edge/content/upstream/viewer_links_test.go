@@ -39,12 +39,11 @@ func TestViewerLinksAreThoseOfAllOrigins(t *testing.T) {
 		kind   fault.Kind // of the error; Internal for success
 		part   bool
 	}{
-		"all":                             {linkedAt("c", "d"), "", "a b c d", fault.Internal, false},
-		"after one has ended":             {linkedAt("c", "d"), "c", "a b d", fault.Internal, false},
-		"an unknown one":                  {linkedAt("c", "d"), "x", "", fault.NotFound, false},
-		"one of an origin that is down":   {refuses(fault.Unavailable), "c", "", fault.Unavailable, false},
-		"a part":                          {refuses(fault.Unavailable), "", "a b", fault.Internal, true},
-		"an origin of an earlier release": {refuses(fault.NotFound), "", "a b", fault.Internal, false},
+		"all":                           {linkedAt("c", "d"), "", "a b c d", fault.Internal, false},
+		"after one has ended":           {linkedAt("c", "d"), "c", "a b d", fault.Internal, false},
+		"an unknown one":                {linkedAt("c", "d"), "x", "", fault.NotFound, false},
+		"one of an origin that is down": {refuses(fault.Unavailable), "c", "", fault.Unavailable, false},
+		"a part":                        {refuses(fault.Unavailable), "", "a b", fault.Internal, true},
 	} {
 		cluster := newCluster(t)
 		cluster.origin("origin-1", linkedAt("a", "b"))

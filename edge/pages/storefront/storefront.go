@@ -12,7 +12,6 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/conf/brand"
-	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )
 
@@ -32,8 +31,7 @@ type Origins interface {
 
 // Source talks to origins. An *edge/content/upstream.Client implements it.
 type Source interface {
-	// Storefront has only its time and its footer if that is the known one. It fails with NotFound for an origin
-	// of an older release.
+	// Storefront has only its time and its footer if that is the known one.
 	Storefront(ctx context.Context, origin model.Node, known time.Time) (*model.Storefront, error)
 	TellBrand(ctx context.Context, origin model.Node, b brand.Brand, logo []byte) error
 }
@@ -104,7 +102,7 @@ func (f *Follower) round(ctx context.Context, pages Pages) bool {
 	origins := f.origins.Origins()
 	complete := len(origins) > 0
 	for _, o := range origins {
-		if err := f.ask(ctx, o, pages); err != nil && fault.KindOf(err) != fault.NotFound {
+		if err := f.ask(ctx, o, pages); err != nil {
 			complete = false
 		}
 		f.show(origins, pages)

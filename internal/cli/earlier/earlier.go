@@ -71,7 +71,7 @@ func RoomWarning(ctx context.Context, c *client.Client, v model.Video) []string 
 		return nil
 	}
 
-	files, _ := Files(ctx, c, string(v.ID)) // an older origin lacks the list
+	files, _ := Files(ctx, c, string(v.ID)) // a key may lack videos:read
 	i := slices.IndexFunc(files, func(f model.FileStatus) bool { return f.DeletedNext })
 	if i < 0 {
 		return nil

@@ -229,13 +229,6 @@ func (f *cardSaleFlags) check(cmd *cobra.Command) error {
 // sell starts a sale by card, and prints its page.
 func (f *cardSaleFlags) sell(ctx context.Context, api *kit.API, contract, price string, lasts time.Duration) error {
 	in := withLasts(map[string]any{"price": price, "every": f.every, "tax": f.tax, "no_resale": f.noResale,
-		"promotion_codes": f.promotionCodes}, lasts)
-
-	// Release 0.5 refuses these fields, even if they are empty.
-	for field, value := range map[string]any{"tax_on_top": f.taxOnTop, "pass_codes": f.passCodes, "trial_days": f.trialDays} {
-		if value != false && value != 0 {
-			in[field] = value
-		}
-	}
+		"promotion_codes": f.promotionCodes, "tax_on_top": f.taxOnTop, "pass_codes": f.passCodes, "trial_days": f.trialDays}, lasts)
 	return passCall(ctx, api, contract, "/card_sales", in, func(out map[string]any) any { return out["url"] })
 }

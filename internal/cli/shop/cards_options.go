@@ -56,7 +56,7 @@ turns an option off. Each is tested against the Stripe account when you turn it 
 	return cmd
 }
 
-// optionFacts describes the options in an answer of /v1/cards, for printFacts. Release 0.5 sends none.
+// optionFacts describes the options in an answer of /v1/cards, for printFacts.
 func optionFacts(cards map[string]any) (facts []any) {
 	options, found := cards["options"].(map[string]any)
 	if !found {

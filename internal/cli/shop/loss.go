@@ -41,7 +41,7 @@ func (p *LossPrompt) Run(ctx context.Context, change Change, note string, apply 
 	}
 
 	var lost loss
-	if err := p.api.Call(ctx, "POST", "/v1/videos:countLoss", change, &lost); err != nil { // release 0.5 lacks the route
+	if err := p.api.Call(ctx, "POST", "/v1/videos:countLoss", change, &lost); err != nil {
 		return p.RunUncounted(ctx, err, note, apply)
 	}
 	if err := p.confirm(ctx, lost.sentences(change), note); err != nil {

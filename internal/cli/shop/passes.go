@@ -31,10 +31,10 @@ the operator's key signs and pays, within its daily limit.`,
 		Example: "  streamgate passes create 'Yard Crew 2026' --supply 200 --chain 8453",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			in := map[string]any{"name": args[0], "symbol": symbol, "supply": supply, "chain": chain}
-			if recovery != "" { // older origins reject the member
+			if recovery != "" {
 				in["recovery"] = recovery
 			}
-			if emailLogin != "" { // likewise
+			if emailLogin != "" {
 				in["email_login"] = emailLogin
 			}
 			if profile.AnyGiven() {

@@ -52,7 +52,7 @@ func warnIfIncomplete(api *kit.API, warning string) func(map[string]json.RawMess
 	}
 }
 
-// withLasts adds a validity to a request. It leaves 0 out, because older origins reject the member.
+// withLasts adds a validity to a request, unless it is 0.
 func withLasts(in map[string]any, lasts time.Duration) map[string]any {
 	if lasts != 0 {
 		in["lasts_seconds"] = int64(math.Ceil(lasts.Seconds()))

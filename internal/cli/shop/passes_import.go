@@ -62,11 +62,6 @@ func (f importFlags) query() url.Values {
 	return q
 }
 
-// needsNewOrigin reports whether a flag is set that an origin of an earlier release would ignore.
-func (f importFlags) needsNewOrigin() bool {
-	return len(f.products)+len(f.include)+len(f.exclude) > 0 || f.everyItem || f.renew || f.mail || f.lasts != 0 || f.deliver != ""
-}
-
 func passesLinksCmd(api *kit.API) *cobra.Command {
 	var f importFlags
 	cmd := &cobra.Command{Use: "links CONTRACT FILE", Short: "Print a claim link for each buyer of a list, as CSV",
@@ -84,25 +79,9 @@ Standard error says why a row is left out. The same list gives the same links ag
 				return err
 			}
 			return api.With(func(c *client.Client) error {
-				send := func(f importFlags) (out importedList, err error) {
-					path := client.Path("/v1/passes/%s/claim_links", args[0]) + ":import?" + f.query().Encode()
-					err = c.Send(cmd.Context(), "POST", path, "application/octet-stream", file, &out)
-					return out, err
-				}
-				if f.needsNewOrigin() {
-					probe, err := send(importFlags{column: f.column, everyItem: f.everyItem, products: f.products, deliver: f.deliver, dryRun: true})
-					if err != nil {
-						return err
-					}
-					if probe.Statuses == nil {
-						return kit.Usagef("the origin is too old to choose rows or a validity, to renew or to send email: upgrade it, or edit the file")
-					}
-					if f.deliver == "email" && probe.Accounts == nil {
-						return kit.Usagef("the origin is too old for email accounts: upgrade it, or leave out --deliver")
-					}
-				}
-				out, err := send(f)
-				if err != nil {
+				var out importedList
+				path := client.Path("/v1/passes/%s/claim_links", args[0]) + ":import?" + f.query().Encode()
+				if err := c.Send(cmd.Context(), "POST", path, "application/octet-stream", file, &out); err != nil {
 					return err
 				}
 				return printImport(api, args[1], out, f)

@@ -19,23 +19,8 @@ func passesLinkCmd(api *kit.API) *cobra.Command {
 	cmd := &cobra.Command{Use: "link CONTRACT ORDER_ID", Short: "Print the claim link of an order or a person",
 		Args: cobra.ExactArgs(2), Example: "  streamgate passes link 0xe7f1… ada@yard.example --name Ada",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			in := withLasts(map[string]any{"order_id": args[1], "name": name}, lasts)
-			// Older origins reject these members.
-			if email != "" {
-				in["email"] = email
-			}
-			if mail != "" {
-				in["mail"] = mail
-			}
-			if deliver != "" {
-				in["deliver"] = deliver
-			}
-			if language != "" {
-				in["language"] = language
-			}
-			if again {
-				in["again"] = true
-			}
+			in := withLasts(map[string]any{"order_id": args[1], "name": name, "email": email, "mail": mail,
+				"deliver": deliver, "language": language, "again": again}, lasts)
 			if err := addUntil(in, "paid_until", until); err != nil {
 				return err
 			}

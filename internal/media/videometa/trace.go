@@ -4,7 +4,6 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/gate"
-	"github.com/streamgate/streamgate/internal/storage/compat"
 )
 
 // CheckTrace returns why v.Trace cannot have just been changed, or nil.
@@ -19,8 +18,6 @@ func CheckTrace(v model.Video) error {
 		return fault.At(op, fault.Conflict, field, "shows cannot be traced: use viewer_overlay to show each viewer's address over the picture")
 	case gate.IsPublic(v.Gate):
 		return fault.At(op, fault.Invalid, field, "a public video cannot be traced, because its viewers do not sign in: give it a gate")
-	case !compat.Enabled(compat.Tracing):
-		return compat.ErrHeld("tracing")
 	}
 	return nil
 }

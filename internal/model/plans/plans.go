@@ -56,7 +56,7 @@ func sufficientFirst(all []model.OfferPlan) []model.OfferPlan {
 	return append(first, last...)
 }
 
-// In returns the plans of an offer, also of a stored one or of an older origin's.
+// In returns the plans of an offer, also of a stored one.
 func In(o model.Offer) (out []model.OfferPlan) {
 	if len(o.Plans) > 0 {
 		return slices.Clone(o.Plans)

@@ -25,7 +25,7 @@ func Resolve(o model.Offer, g model.Gate, lookUp func(model.SaleRef) (model.Sale
 	for _, p := range In(o) {
 		ref, isSale := saleOf(p)
 		if !isSale {
-			if strings.HasPrefix(strings.ToLower(p.URL), "https://") { // an older origin may have checked less
+			if strings.HasPrefix(strings.ToLower(p.URL), "https://") { // stored offers may predate that check
 				pages = append(pages, p)
 			}
 			continue

@@ -82,7 +82,7 @@ func parseLine(fields []string) (Secret, error) {
 // Encode is the inverse of Parse.
 func Encode(all []Secret) []byte {
 	var b bytes.Buffer
-	if len(all) == 1 && all[0].isBare() { // as made by hand, which older releases read too
+	if len(all) == 1 && all[0].isBare() { // as made by hand
 		return []byte(hex.EncodeToString(all[0].value) + "\n")
 	}
 	b.WriteString("# The cluster's secrets: the first one signs, the others are accepted until the time after them.\n")

@@ -109,7 +109,7 @@ func (c *Certs) good(chain []*x509.Certificate, use x509.ExtKeyUsage) (until tim
 		return until, fault.As(op, fault.Unauthorized, err)
 	}
 	if !c.trust.Trusted(leaf) {
-		return until, fault.New(op, fault.Unauthorized, "node %q was removed from the cluster", leaf.Subject.CommonName)
+		return until, fault.New(op, fault.Unauthorized, "node %q was removed from the cluster, or its release is too old", leaf.Subject.CommonName)
 	}
 	for _, chain := range verified {
 		if end := expiryOf(chain); end.After(until) {

@@ -5,13 +5,11 @@
 // # How to add a field
 //
 //   - Stored JSON: use omitempty, and rewrite records with Rewrite, which preserves unknown fields.
-//   - JSON between nodes: messages without the field must keep their meaning. Its name must be new in the whole
-//     request, because origins of release 0.1 reject unknown fields and edges then retry without any field of that
-//     name. The creators' API always rejects unknown fields, to catch typos.
+//   - JSON between nodes: messages without the field must keep their meaning. The creators' API rejects unknown fields,
+//     to catch typos.
 //   - Protobuf: follow the rules in proto/README.md.
-//   - Receipts: add it to model.Receipt before More. Release 0.1 cannot verify new fields, so write none while it is in
-//     use.
-//   - Gates: older nodes will reject the gate. Say so under Required actions in the changelog.
+//   - Receipts: add it to model.Receipt before More.
+//   - Gates: the previous release rejects the gate, so gate.Storable refuses it until the commit.
 //
 // # How to add a bucket
 //
@@ -21,9 +19,9 @@
 //
 // # How to change a format
 //
-// Prefer a new field. Otherwise, first publish a release that reads both formats (Bucket.WithFormat) and writes the old
-// one. The next release writes the new one, so nodes can always roll back by one.
+// Prefer a new field. If the previous release would misread or drop what a feature stores, give those rows the next
+// format (Bucket.WithFormat), raise Reads and WritesAfterCommit, and add the format to docs/formats.md. Raise Writes
+// one release later.
 //
-// Write the old format until Enabled reports the new one. Before the commit, kv refuses rows of a newer format, and
-// origins refuse gates with a key that is not in the list "released" (internal/model/gate/storable.go).
+// The feature needs no check of its own: until the commit, kv refuses every row of a newer format with ErrHeld.
 package compat

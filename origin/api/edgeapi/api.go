@@ -100,9 +100,6 @@ type Config struct {
 	CheckLogin func(model.Login, model.Wallet) (model.SignIn, error)
 	// LoginTTL is how long after signing in CheckLogin accepts a login. Edges renew logins accordingly.
 	LoginTTL time.Duration
-	// TrustsEdges reports whether an edge's own receipt is enough for a key. It is until the operator runs
-	// `cluster finish-upgrade`, because edges of the first release send nothing else.
-	TrustsEdges func() bool
 	// Around serves further routes of this port, and passes the other requests on. Nil for none.
 	Around func(http.Handler) http.Handler
 	Log    *zap.Logger
@@ -155,7 +152,7 @@ type Server struct {
 func New(cfg Config, parts Parts) (*Server, error) {
 	const op = "origin/api/edgeapi.New"
 	switch {
-	case cfg.Listener == nil || cfg.Name == nil || cfg.IsEdge == nil || cfg.SignerOf == nil || cfg.CheckLogin == nil || cfg.TrustsEdges == nil:
+	case cfg.Listener == nil || cfg.Name == nil || cfg.IsEdge == nil || cfg.SignerOf == nil || cfg.CheckLogin == nil:
 		return nil, fault.New(op, fault.Invalid, "a field of Config is missing")
 	case cfg.TLS == nil || cfg.TLS.ClientAuth != tls.RequireAndVerifyClientCert:
 		return nil, fault.New(op, fault.Invalid, "the listener must verify client certificates")

@@ -64,7 +64,7 @@ func (s *Server) getLongList(w http.ResponseWriter, r *http.Request) error {
 	return s.sendClosings(w, at, page)
 }
 
-// sendClosings packs the page for an edge whose cursor shows that it can read that. Every edge gets every closing, so
+// sendClosings packs the page for an edge that has a cursor. Every edge gets every closing, so
 // at a million viewers their JSON would take half of a gigabit link.
 func (s *Server) sendClosings(w http.ResponseWriter, after model.ClosingCursor, page model.ClosingPage) error {
 	if after.Last != "" {

@@ -23,14 +23,8 @@ func (s *Server) facts(w http.ResponseWriter, r *http.Request) error {
 		read = s.Previews.Facts
 	}
 	v, err := read(r.Context(), id)
-	if err == nil {
-		err = forEdge(r, &v)
-	}
 	if err != nil {
 		return err
-	}
-	if v.Manifest != nil && v.Manifest.IsBeginning() && !r.URL.Query().Has("beginnings") {
-		return fault.New("origin/api/edgeapi.facts", fault.NotFound, "video %s is only partly packaged, and this edge does not support early playback", id)
 	}
 	return sendCompressed(w, r, v)
 }

@@ -1,6 +1,7 @@
 package edgeapi
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 
@@ -12,13 +13,8 @@ import (
 	"github.com/streamgate/streamgate/internal/security/receipt"
 )
 
-const (
-	// maxVideos bounds the videos whose files are cached, at a few hundred bytes each.
-	maxVideos = 16_384
-	// maxUnbound bounds the remembered sessions of older edges, at about 200 bytes each. One that is forgotten has to
-	// start again if its file is replaced.
-	maxUnbound = 200_000
-)
+// maxVideos bounds the videos whose files are cached, at a few hundred bytes each.
+const maxVideos = 16_384
 
 // file is what a key check needs to know about one file of a published video.
 type file struct {
@@ -40,25 +36,16 @@ type files struct {
 	all      []file
 }
 
-// sessionFile says that a session got a key of a file while that was the current one.
-type sessionFile struct {
-	session model.SessionID
-	video   model.VideoID
-	number  int
-}
-
 // fileCache saves reading a video's manifests for each key. Safe for concurrent use.
 type fileCache struct {
 	videos  *lru.Cache[model.VideoID, files]
 	loading singleflight.Group
-	unbound *lru.Cache[sessionFile, struct{}] // of sessions whose id names no file
 }
 
 func newFileCache() *fileCache {
 	// lru.New only fails for a size below 1.
 	videos, _ := lru.New[model.VideoID, files](maxVideos)
-	unbound, _ := lru.New[sessionFile, struct{}](maxUnbound)
-	return &fileCache{videos: videos, unbound: unbound}
+	return &fileCache{videos: videos}
 }
 
 // readFiles reads the files of a published video, the current one first, and fails with NotFound for any other video. An
@@ -109,7 +96,7 @@ func filesOf(v *model.PublicVideo, revision string) (out []file, err error) {
 
 // fileFor returns the file that a requested key belongs to. It fails with Expired if that is an earlier file that the
 // session may not finish, so that its player opens a new session.
-func (s *Server) fileFor(req keyRequest, all []file) (file, error) {
+func fileFor(req keyRequest, all []file) (file, error) {
 	current := all[0]
 	switch {
 	case req.Window >= current.end: // a replacement that is being packaged has its keys already
@@ -117,32 +104,14 @@ func (s *Server) fileFor(req keyRequest, all []file) (file, error) {
 	case req.Window >= current.first:
 		return current, nil
 	}
+
+	beganWith := cmp.Or(req.Session.File(), req.File)
 	for _, f := range all[1:] {
-		// An edge that names no file decides by the current gate, so it can prove no other.
-		if req.Window >= f.first && req.Window < f.end && s.beganWith(req, f) && (req.File != 0 || f.gate == current.gate) {
+		if f.number == beganWith && req.Window >= f.first && req.Window < f.end {
 			return f, nil
 		}
 	}
 	return file{}, replaced()
-}
-
-// beganWith reports whether a session began with a file.
-func (s *Server) beganWith(req keyRequest, f file) bool {
-	switch {
-	case req.Session.File() != 0:
-		return req.Session.File() == f.number
-	case req.File != 0: // the edge has compared the ticket's time with that of the replacement
-		return req.File == f.number
-	}
-	_, ok := s.files.unbound.Get(sessionFile{req.Session, req.Video, f.number})
-	return ok
-}
-
-// noteFile remembers that a session of an older edge gets a key of a file.
-func (s *Server) noteFile(req keyRequest, f file) {
-	if req.Session.File() == 0 {
-		s.files.unbound.Add(sessionFile{req.Session, req.Video, f.number}, struct{}{})
-	}
 }
 
 func replaced() error {

@@ -27,7 +27,7 @@ func TestKeysOfAnEarlierFileAreOnlyForItsSessionsUnderItsGate(t *testing.T) {
 		_, err = o.catalog.Put(t.Context(), v)
 		must(t, err)
 	}
-	// File is what the edge says of the session, 0 for an older edge.
+	// File is what the edge says of the session.
 	want := func(status int, what string, session model.SessionID, file int, proves bool) {
 		t.Helper()
 		wish := map[string]any{"video": "v1", "window": 3, "session": session, "wallet": holder.wallet, "file_number": file}
@@ -43,30 +43,24 @@ func TestKeysOfAnEarlierFileAreOnlyForItsSessionsUnderItsGate(t *testing.T) {
 		}
 	}
 	first, second := model.NewSessionID("").ForFile(1), model.NewSessionID("").ForFile(2)
-	unbound, late := model.NewSessionID(""), model.NewSessionID("")
 
 	change(func(v *model.Video) { v.Manifest = &model.Manifest{KeyWindows: 3} })
 	want(404, "a key of a file that is being packaged", first, 1, true)
 	change(func(v *model.Video) { v.Manifest = &model.Manifest{Root: "film", KeyWindows: 4} })
-	want(200, "before the replacement", unbound, 0, true)
+	want(200, "before the replacement", first, 1, true)
 
 	change(func(v *model.Video) {
 		v.Manifest, v.Previous = &model.Manifest{Root: "trailer", Cut: 2, FirstWindow: 4, KeyWindows: 6}, []model.OldCut{{Root: "film"}}
 	})
 	want(200, "its session", first, 1, true)
-	want(200, "its session, moved to an older edge", first, 0, true)
-	want(200, "its session of an older edge", unbound, 0, true)
-	want(200, "its session of an older edge, moved to a newer one", model.NewSessionID(""), 1, true)
+	want(200, "its session, whose id names no file", model.NewSessionID(""), 1, true)
 	want(401, "a newcomer", second, 2, true)
 	want(401, "a newcomer whose edge names the earlier file", second, 1, true)
-	want(401, "a newcomer at an older edge", late, 0, true)
 
 	change(func(v *model.Video) { v.Gate = json.RawMessage(public) })
 	want(200, "its session, after the gate became public", first, 1, true)
 	want(403, "its session without the right", first, 1, false)
-	want(401, "its session at an edge that knows only the public gate", unbound, 0, false)
 	want(401, "a guest", second, 2, false)
-	want(401, "a guest at an older edge", late, 0, false)
 
 	change(func(v *model.Video) {
 		v.Manifest, v.Previous = &model.Manifest{Root: "third", Cut: 3, FirstWindow: 6, KeyWindows: 8}, []model.OldCut{{Root: "film"}, {Root: "trailer"}}

@@ -47,7 +47,6 @@ type origin struct {
 	store    *store.Store
 	ca       *tlsutil.Authority
 	url      string
-	upgraded atomic.Bool           // no node of the first release is left
 	queries  atomic.Int32          // by key checks
 	lowest   atomic.Int32          // the lowest kv.Priority for which the disk has room
 	broken   atomic.Pointer[error] // of the catalog
@@ -59,7 +58,6 @@ func start(t *testing.T) *origin {
 	must(t, err)
 	t.Cleanup(func() { _ = db.Close() })
 	o := &origin{t: t}
-	o.upgraded.Store(true) // as in every new cluster
 	o.catalog, err = catalog.Open(catalog.Config{}, db)
 	must(t, err)
 	o.accounts, err = account.Open(account.Config{Self: "origin-1"}, db)
@@ -83,7 +81,6 @@ func start(t *testing.T) *origin {
 		CheckLogin: func(l model.Login, who model.Wallet) (model.SignIn, error) {
 			return logins.Check(l, who, time.Now())
 		},
-		TrustsEdges: func() bool { return !o.upgraded.Load() },
 	}, edgeapi.Parts{Blobs: o.store, Facts: counted, Listing: listing{o.catalog}, Keys: keys{&o.queries}, Nonces: o.catalog, Vouchers: o.catalog, Closings: counted, Events: o.events, Pairings: pairing.New(), Accounts: o.accounts, Audit: counted,
 		Requests: rest.NewMetrics(reg), Metrics: edgeapi.NewMetrics(reg), Previews: previews{thePreview}, ViewerLinks: links{map[model.Wallet]bool{}}, Chunks: chunks{}})
 	must(t, err)

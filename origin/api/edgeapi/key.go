@@ -27,13 +27,11 @@ const maxKeys = 256
 type keyProof struct {
 	Session model.SessionID `json:"session"`
 	Wallet  model.Wallet    `json:"wallet"`
-	// File is the number of the file that the edge serves to the session; older edges do not send it.
+	// File is the number of the file that the edge serves to the session.
 	File int `json:"file_number,omitempty"`
 	// Login is what the wallet signed in with. Proof, signed by a watcher, says that the gate lets it in.
 	Login []byte         `json:"login,omitempty"`
 	Proof *model.Receipt `json:"proof,omitempty"`
-	// Receipt is the edge's own record of its decision. It counts only while Config.TrustsEdges says so.
-	Receipt model.Receipt `json:"receipt"`
 }
 
 // keyRequest is one of the keys that POST /keys asks for.
@@ -133,7 +131,7 @@ func (s *Server) release(ctx context.Context, reqs []keyRequest, node model.Node
 	for i, req := range reqs {
 		w := crypt.Window{Video: req.Video, Number: req.Window}
 		if !req.Video.IsPreview() {
-			out[i].Err = s.check(req, node, known)
+			out[i].Err = s.check(req, known)
 		} else if w.Video, out[i].Err = s.checkPreview(req, known, time.Now()); out[i].Err == nil {
 			out[i].Err = checkPreviewWindow(req, known)
 		}
@@ -180,7 +178,7 @@ func (s *Server) note(req keyRequest, node model.NodeName, err error) {
 
 // auditLine records who got keys, and at which block the right to them was read. It adds to facts.
 func auditLine(action string, req keyRequest, node model.NodeName, facts map[string]any) catalog.Line {
-	rec := req.Receipt
+	var rec model.Receipt // a public video needs none
 	if req.Proof != nil {
 		rec = *req.Proof
 	}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"net/http"
 	"strings"
 	"sync"
@@ -97,70 +98,54 @@ func TestEdgesGetTheVideosOfTheHomePage(t *testing.T) {
 	}
 }
 
-func TestEdgeReceiptIsCheckedBeforeAKeyLeaves(t *testing.T) {
-	o := start(t)
-	o.upgraded.Store(false)
-	o.publish()
-	edgeCerts, otherCerts := o.certs("edge-1", model.EdgeRole), o.certs("edge-2", model.EdgeRole)
-	signer, err := receipt.NewSigner("edge-1", edgeCerts.Current)
+// admitted returns the request of a holder's session for a key of the published video, without its window.
+func (o *origin) admitted(t *testing.T) map[string]any {
+	t.Helper()
+	watcher, err := receipt.NewSigner("watcher-1", o.certs("watcher-1", model.WatcherRole).Current)
 	must(t, err)
-	edge, other, watcher := o.client(edgeCerts), o.client(otherCerts), o.client(o.certs("watcher-1", model.WatcherRole))
-	proof := func(change func(*model.Receipt)) model.Receipt {
-		r := model.Receipt{Decision: model.Granted, Wallet: wallet, Video: "v1", ChainID: 1, BlockNumber: 7, DecidedAt: time.Now()}
-		if change != nil {
-			change(&r)
-		}
-		r, err := signer.Sign(r)
-		must(t, err)
-		return r
-	}
-	forged := proof(nil)
-	forged.BlockNumber++
+
+	holder := signIn(t, "watch.example")
+	granted := model.Verdict{Allowed: true, Blocks: []model.BlockRef{{Chain: 1, Number: 7}}}
+	proof, err := watcher.Prove(json.RawMessage(theGate), holder.wallet, model.Hash{}, granted, time.Hour)
+	must(t, err)
+	return map[string]any{"video": "v1", "session": "s1", "wallet": holder.wallet, "login": holder.login, "proof": proof}
+}
+
+func TestSingleKeyIsAuditedBeforeItLeaves(t *testing.T) {
+	o := start(t)
+	o.publish()
+	edge, watcher := o.client(o.certs("edge-1", model.EdgeRole)), o.client(o.certs("watcher-1", model.WatcherRole))
+	request := o.admitted(t)
+	body, err := json.Marshal(request)
+	must(t, err)
+
 	for _, c := range []struct {
-		name    string
-		client  *http.Client
-		path    string
-		receipt model.Receipt
-		status  int
-		field   string
+		name   string
+		client *http.Client
+		path   string
+		status int
 	}{
-		{"granted", edge, "v1/3", proof(nil), 200, ""},
-		{"restored", edge, "v1/3", proof(func(r *model.Receipt) { r.Decision = model.Restored }), 200, ""},
-		{"revoked right", edge, "v1/3", proof(func(r *model.Receipt) { r.Decision = model.Revoked }), 403, "/receipt/decision"},
-		{"denied right", edge, "v1/3", proof(func(r *model.Receipt) { r.Decision = model.Denied }), 403, "/receipt/decision"},
-		{"receipt for another video", edge, "v1/3", proof(func(r *model.Receipt) { r.Video = "v2" }), 403, "/receipt/video"},
-		{"receipt for another wallet", edge, "v1/3", proof(func(r *model.Receipt) { r.Wallet = model.Wallet{9} }), 403, "/receipt/wallet"},
-		{"receipt changed after it was signed", edge, "v1/3", forged, 403, "/receipt/signature"},
-		{"receipt of another edge", other, "v1/3", proof(nil), 403, "/receipt/node"},
-		{"watcher asks", watcher, "v1/3", proof(nil), 403, ""},
-		{"unpublished video", edge, "v2/3", proof(func(r *model.Receipt) { r.Video = "v2" }), 404, ""},
-		{"window that does not exist", edge, "v1/4", proof(nil), 404, ""},
-		{"window that is not a number", edge, "v1/x", proof(nil), 404, ""},
-		{"negative window", edge, "v1/-1", proof(nil), 404, ""},
+		{"granted", edge, "v1/3", 200},
+		{"watcher asks", watcher, "v1/3", 403},
+		{"unpublished video", edge, "v2/3", 404},
+		{"window that does not exist", edge, "v1/4", 404},
+		{"window that is not a number", edge, "v1/x", 404},
+		{"negative window", edge, "v1/-1", 404},
 	} {
-		t.Run(c.name, func(t *testing.T) {
-			body, err := json.Marshal(map[string]any{"session": "s1", "wallet": wallet, "receipt": c.receipt})
-			must(t, err)
-			a := resttest.Send(t, c.client, "POST", o.url+"/keys/"+c.path, string(body), "X-Request-Id", "from-the-edge")
-			if a.StatusCode != c.status || a.Header.Get("Cache-Control") != "no-store" {
-				t.Fatalf("%s %v %s", a.Status, a.Header, a.Bytes)
-			}
-			if c.status == 200 {
-				if string(a.Bytes) != "0123456789abcdef" {
-					t.Errorf("key %q", a.Bytes)
-				}
-			} else if p := a.Problem(t); p.Field != c.field {
-				t.Errorf("%s", a.Bytes)
-			}
-		})
+		a := resttest.Send(t, c.client, "POST", o.url+"/keys/"+c.path, string(body), "X-Request-Id", "from-the-edge")
+		hasKey := string(a.Bytes) == "0123456789abcdef"
+		if a.StatusCode != c.status || hasKey != (c.status == 200) || a.Header.Get("Cache-Control") != "no-store" {
+			t.Errorf("%s: %s %v %s", c.name, a.Status, a.Header, a.Bytes)
+		}
 	}
+
 	page, err := o.catalog.Lines(t.Context(), catalog.LineQuery{Video: "v1"})
 	must(t, err)
-	if len(page.Lines) != 2 {
-		t.Fatalf("%d audit lines for 2 keys", len(page.Lines))
+	if len(page.Lines) != 1 {
+		t.Fatalf("%d audit lines for one key", len(page.Lines))
 	}
 	line := fmt.Sprintf("%+v %s", page.Lines[0], page.Lines[0].Detail)
-	for _, want := range []string{"node/edge-1", "key.release", "s1", wallet.String(), `"window":3`, "from-the-edge"} {
+	for _, want := range []string{"node/edge-1", "key.release", "s1", fmt.Sprint(request["wallet"]), `"window":3`, `"block_number":7`, "from-the-edge"} {
 		if !strings.Contains(line, want) {
 			t.Errorf("%q missing in %s", want, line)
 		}
@@ -172,24 +157,22 @@ func TestEdgeReceiptIsCheckedBeforeAKeyLeaves(t *testing.T) {
 
 func TestEachKeyOfABatchIsCheckedOnItsOwn(t *testing.T) {
 	o := start(t)
-	o.upgraded.Store(false)
 	o.publish()
-	certs := o.certs("edge-1", model.EdgeRole)
-	signer, err := receipt.NewSigner("edge-1", certs.Current)
-	must(t, err)
-	good, err := signer.Sign(model.Receipt{Decision: model.Granted, Wallet: wallet, Video: "v1", ChainID: 1, BlockNumber: 7, DecidedAt: time.Now()})
-	must(t, err)
+	request := o.admitted(t)
+	good := request["proof"].(model.Receipt)
 	forged := good
 	forged.BlockNumber++
-	wish := func(window int, r model.Receipt) map[string]any {
-		return map[string]any{"video": "v1", "window": window, "request_id": fmt.Sprintf("asked-%d", window), "session": "s1", "wallet": wallet, "receipt": r}
+	wish := func(window int, proof model.Receipt) map[string]any {
+		out := maps.Clone(request)
+		out["window"], out["request_id"], out["proof"] = window, fmt.Sprintf("asked-%d", window), proof
+		return out
 	}
 	ask := func(client *http.Client, wishes ...map[string]any) resttest.Answer {
 		body, err := json.Marshal(map[string]any{"keys": wishes})
 		must(t, err)
 		return resttest.Send(t, client, "POST", o.url+"/keys", string(body))
 	}
-	edge := o.client(certs)
+	edge := o.client(o.certs("edge-1", model.EdgeRole))
 	a := ask(edge, wish(3, good), wish(3, forged), wish(4, good), wish(-1, good), wish(3, good))
 	var got struct {
 		Keys []struct {

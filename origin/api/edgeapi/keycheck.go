@@ -21,15 +21,12 @@ func noWindow() error {
 }
 
 // check returns nil if the session may have the key.
-func (s *Server) check(req keyRequest, node model.NodeName, known *lookups) error {
+func (s *Server) check(req keyRequest, known *lookups) error {
 	f, err := s.openFile(req, known)
-	if err == nil {
-		err = s.checkGate(req, node, f.gate, known)
+	if err != nil {
+		return err
 	}
-	if err == nil {
-		s.noteFile(req, f)
-	}
-	return err
+	return s.checkGate(req, f.gate, known)
 }
 
 // openFile returns the file that has the requested window, if the session is open and may read that file.
@@ -48,22 +45,19 @@ func (s *Server) openFile(req keyRequest, known *lookups) (file, error) {
 	if err != nil {
 		return file{}, err
 	}
-	return s.fileFor(req, all)
+	return fileFor(req, all)
 }
 
 // checkGate returns nil if the gate admits the session.
-func (s *Server) checkGate(req keyRequest, node model.NodeName, g gate, known *lookups) error {
+func (s *Server) checkGate(req keyRequest, g gate, known *lookups) error {
 	const op = "origin/api/edgeapi.checkGate"
 	switch {
 	case g.public:
 		return nil
 	case req.Proof != nil && len(req.Login) > 0:
 		return s.checkProofs(req, g, known, time.Now())
-	case s.cfg.TrustsEdges():
-		return s.checkEdgeReceipt(req, node)
 	}
-	return fault.New(op, fault.Forbidden, "a key needs the wallet's login and a watcher's proof that the gate lets it in. "+
-		"Edges of release 0.1 send neither and get no keys after `cluster finish-upgrade`")
+	return fault.New(op, fault.Forbidden, "a key needs the wallet's login and a watcher's proof that the gate lets it in")
 }
 
 // checkProofs checks the two proofs that an edge cannot make itself: the login, signed by the wallet, and the
@@ -99,26 +93,6 @@ func (s *Server) checkProofs(req keyRequest, g gate, known *lookups, now time.Ti
 	}
 	if who.ByContract && req.Proof.Login != who.Hash.String() {
 		return fault.At(op, fault.Forbidden, "/proof/login", "the contract of %s did not confirm this login", req.Wallet)
-	}
-	return nil
-}
-
-// checkEdgeReceipt accepts an edge's own receipt, the only proof that edges of release 0.1 send.
-func (s *Server) checkEdgeReceipt(req keyRequest, node model.NodeName) error {
-	const op = "origin/api/edgeapi.checkEdgeReceipt"
-	rec := req.Receipt
-	switch {
-	case rec.Decision != model.Granted && rec.Decision != model.Restored:
-		return fault.At(op, fault.Forbidden, "/receipt/decision", "a receipt for %q does not grant access to keys", rec.Decision)
-	case rec.Video != req.Video:
-		return fault.At(op, fault.Forbidden, "/receipt/video", "the receipt is for another video")
-	case rec.Wallet != req.Wallet:
-		return fault.At(op, fault.Forbidden, "/receipt/wallet", "the receipt is for another wallet")
-	case rec.Node != node:
-		return fault.At(op, fault.Forbidden, "/receipt/node", "the receipt was made by another node")
-	}
-	if _, err := s.cfg.SignerOf(rec); err != nil {
-		return fault.At(op, fault.Forbidden, "/receipt/signature", "%s", fault.Detail(err))
 	}
 	return nil
 }

@@ -54,7 +54,6 @@ func (p person) contractLogin() []byte { return p.login[:len(p.login)-65] }
 func TestCompromisedEdgeGetsOnlyItsViewersKeys(t *testing.T) {
 	o := start(t)
 	o.publish()
-	o.upgraded.Store(true)
 	edgeCerts, watcherCerts := o.certs("edge-1", model.EdgeRole), o.certs("watcher-1", model.WatcherRole)
 	edge := o.client(edgeCerts)
 	byEdge, err := receipt.NewSigner("edge-1", edgeCerts.Current)
@@ -135,7 +134,6 @@ func TestLoginForAScreenGetsKeysOfOneVideo(t *testing.T) {
 func TestKeysFollowTheGateInForce(t *testing.T) {
 	o := start(t)
 	o.publish()
-	o.upgraded.Store(true)
 	edge := o.client(o.certs("edge-1", model.EdgeRole))
 	stranger := map[string]any{"video": "v1", "window": 3, "session": "s1", "wallet": model.Wallet{}}
 	if k := o.requestKey(t, edge, stranger); k.Problem == nil || k.Problem.Status != 403 {
@@ -184,7 +182,6 @@ func (o *origin) requestKey(t *testing.T, edge *http.Client, wish map[string]any
 func TestClosedSessionsAndEndedLoginsGetNoKeys(t *testing.T) {
 	o := start(t)
 	o.publish()
-	o.upgraded.Store(true)
 	edge := o.client(o.certs("edge-1", model.EdgeRole))
 	watcher, err := receipt.NewSigner("watcher-1", o.certs("watcher-1", model.WatcherRole).Current)
 	must(t, err)

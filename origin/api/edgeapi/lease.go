@@ -78,8 +78,7 @@ func (s *Server) grantLease(ctx context.Context, req leaseRequest, node model.No
 	return out, fault.Wrap(op, s.Audit.AppendWith(ctx, kv.Critical, line))
 }
 
-// checkLease returns the file and the term of a lease that the session may have. Unlike for a single key, an edge's own
-// receipt is never enough.
+// checkLease returns the file and the term of a lease that the session may have.
 func (s *Server) checkLease(ctx context.Context, req leaseRequest, now time.Time) (file, time.Duration, error) {
 	const op = "origin/api/edgeapi.checkLease"
 	switch {

@@ -91,7 +91,6 @@ func TestLeaseCoversOneFileAndEndsWithItsProof(t *testing.T) {
 
 func TestLeaseNeedsWhatAKeyNeeds(t *testing.T) {
 	f := startFilm(t, theGate, "watch.example")
-	f.upgraded.Store(false) // when an edge's own receipt gets single keys
 	holder, other := f.request["wallet"].(model.Wallet), signIn(t, "watch.example")
 	must(t, f.catalog.KeepClosings(t.Context(), []model.Closing{{ID: "closed", Until: time.Now().Add(time.Hour)}, {ID: string(model.SignIn{Hash: other.hash}.ID())}}))
 	for name, c := range map[string]struct {

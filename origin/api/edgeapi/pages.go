@@ -43,9 +43,6 @@ func (s *Server) announcement(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	v, err := s.Pages.Announcement(r.Context(), id)
-	if err == nil {
-		err = forEdge(r, &v)
-	}
 	if err != nil {
 		return err
 	}

@@ -24,8 +24,7 @@ type Pairings interface {
 	Change(p model.Pairing) error
 }
 
-// canPair answers GET /pairings. Origins of earlier releases, which do not accept the logins of
-// screens, answer 404.
+// canPair answers GET /pairings. Edges of release 0.6 ask every origin before they add a pairing.
 func (s *Server) canPair(w http.ResponseWriter, _ *http.Request) error {
 	w.WriteHeader(http.StatusNoContent)
 	return nil

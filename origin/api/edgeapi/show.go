@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/media/hls"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/rest"
@@ -31,7 +30,7 @@ type Shows interface {
 }
 
 // show answers GET /shows/{video} with the head of a show, and then with what is new, as a stream of gob values.
-// Nothing is queued for an edge: a slow one skips parts. With ?blobs, it gets their CIDs in place of their bytes, so its
+// Nothing is queued for an edge: a slow one skips parts. It also gets their CIDs in place of their bytes, so its
 // playlists stay current and it fetches only the renditions that its viewers play. With ?blobs=only, it always does,
 // because another edge relays the bytes.
 func (s *Server) show(w http.ResponseWriter, r *http.Request) error {
@@ -42,10 +41,8 @@ func (s *Server) show(w http.ResponseWriter, r *http.Request) error {
 
 	rest.AdviseOnSpreading(w, r)
 	stream := showStream{out: gob.NewEncoder(w), control: http.NewResponseController(w)}
-	if r.URL.Query().Has("blobs") {
-		stream.detach = func(news *hls.Head) { s.parts.detach(news, func(p *hls.Part) bool { return s.listsPart(id, p) }) }
-		stream.isRelayed = r.URL.Query().Get("blobs") == "only"
-	}
+	stream.detach = func(news *hls.Head) { s.parts.detach(news, func(p *hls.Part) bool { return s.listsPart(id, p) }) }
+	stream.isRelayed = r.URL.Query().Get("blobs") == "only"
 
 	for {
 		head, changed, err := s.Shows.Head(id)
@@ -76,7 +73,7 @@ func (s *Server) listsPart(id model.VideoID, p *hls.Part) bool {
 type showStream struct {
 	out       *gob.Encoder
 	control   *http.ResponseController
-	detach    func(*hls.Head) // nil if the edge needs the bytes of all parts
+	detach    func(*hls.Head) // replaces the bytes of parts by their CIDs
 	isRelayed bool
 	known     *hls.Head // what the edge has; nil at first
 	slowUntil time.Time
@@ -89,7 +86,7 @@ func (s *showStream) send(head *hls.Head) error {
 	s.known = head
 
 	tooLong := begun.Before(s.slowUntil) || (first && partBytes(news) > maxBacklogBytes)
-	if (tooLong || s.isRelayed) && s.detach != nil {
+	if tooLong || s.isRelayed {
 		s.detach(news)
 	}
 
@@ -114,23 +111,4 @@ func partBytes(h *hls.Head) (sum int) {
 		}
 	}
 	return sum
-}
-
-// forEdge hides shows, their recordings and traced files from an edge that would misread them.
-func forEdge(r *http.Request, v *model.PublicVideo) error {
-	isTraced := func(m *model.Manifest) bool { return m != nil && m.Traced }
-	if !r.URL.Query().Has("variants") { // it would give viewers the secret of both
-		if isTraced(v.Manifest) {
-			return fault.New("origin/api/edgeapi.forEdge", fault.NotFound, "video %s is traced: upgrade this edge", v.ID)
-		}
-		v.Previous = slices.DeleteFunc(slices.Clone(v.Previous), isTraced)
-	}
-	if r.URL.Query().Has("shows") {
-		return nil
-	}
-	if v.Manifest.IsShow() || v.Upcoming != nil && v.Upcoming.Live {
-		return fault.New("origin/api/edgeapi.forEdge", fault.NotFound, "video %s is a show: upgrade this edge", v.ID)
-	}
-	v.Previous = slices.DeleteFunc(slices.Clone(v.Previous), (*model.Manifest).IsShow)
-	return nil
 }

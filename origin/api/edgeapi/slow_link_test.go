@@ -117,15 +117,6 @@ func TestRelayedEdgesShareAPartsBlobForAsLongAsItIsListed(t *testing.T) {
 	})
 }
 
-func TestEdgeOfAnEarlierReleaseGetsTheBytesOfAllParts(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		send := followedShow(t, nil)
-		if send(2_000_000) || send(1000) {
-			t.Error("it got a blob")
-		}
-	})
-}
-
 func TestSlowEdgesLeaveSlotsForOthers(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		slots := newReadSlots(256)

@@ -21,7 +21,7 @@ const byEmail = "email"
 func (s *Handlers) emailLoginOf(value string) (isOn bool, _ error) {
 	switch value {
 	case "on":
-		return true, cmp.Or(s.needMail(), passes.CheckEmailLogin())
+		return true, s.needMail()
 	case "off":
 		return false, nil
 	}

@@ -215,7 +215,7 @@ func (t *Tracker) count(e model.Event) {
 	case model.ViewingMoved:
 		s.leave(e.Node)
 	case model.ViewingEnded:
-		if !isUnused(e) || !t.elsewhere(s, e.Node) { // older origins record a move as an end
+		if !isUnused(e) || !t.elsewhere(s, e.Node) { // stored events may record a move as an end
 			t.end(e.Session, s, e.Time)
 			return
 		}

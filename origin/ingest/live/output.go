@@ -6,7 +6,6 @@ import (
 
 	"github.com/streamgate/streamgate/internal/media/hls"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/ingest/encoder"
 	"github.com/streamgate/streamgate/origin/media/crypt"
 )
 
@@ -22,7 +21,7 @@ type destination interface {
 	putBlob(ctx context.Context, data []byte) (model.Blob, error)
 	// saveSegment, saveOutline and goLive record what must survive a restart.
 	saveSegment(row segmentRow) error
-	saveOutline(latest encoder.Format) error
+	saveOutline() error
 	goLive(ctx context.Context) error
 }
 

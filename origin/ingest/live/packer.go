@@ -141,7 +141,7 @@ func (p *packer) publish(pieces []segmenter.Piece) (err error) {
 		p.countPictures(piece)
 		if piece.Last && p.next.segment == 0 {
 			p.to.update(func(h *hls.Head) { h.Manifest.TargetSeconds = int(p.cutter.Target / time.Second) })
-			p.saveOutline(piece.Format)
+			p.saveOutline()
 		}
 		if err == nil {
 			err = p.pack(&p.source, placed{piece, p.next})
@@ -219,8 +219,8 @@ func (p *packer) store(row segmentRow, sealed []byte) (err error) {
 	return nil
 }
 
-func (p *packer) saveOutline(latest encoder.Format) {
-	p.writes <- func() error { return p.to.saveOutline(latest) }
+func (p *packer) saveOutline() {
+	p.writes <- p.to.saveOutline
 }
 
 // awaitWrites waits until all segments so far are stored, or the packer has failed.

@@ -14,7 +14,6 @@ import (
 	"github.com/streamgate/streamgate/internal/media/hls"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/kv"
-	"github.com/streamgate/streamgate/origin/ingest/encoder"
 	"github.com/streamgate/streamgate/origin/media/crypt"
 	"github.com/streamgate/streamgate/origin/store"
 )
@@ -76,6 +75,6 @@ func (r *rehearsal) putBlob(ctx context.Context, data []byte) (model.Blob, error
 
 // Nothing of a rehearsal survives a restart, and the catalog never learns of it.
 
-func (*rehearsal) saveSegment(segmentRow) error     { return nil }
-func (*rehearsal) saveOutline(encoder.Format) error { return nil }
-func (*rehearsal) goLive(context.Context) error     { return nil }
+func (*rehearsal) saveSegment(segmentRow) error { return nil }
+func (*rehearsal) saveOutline() error           { return nil }
+func (*rehearsal) goLive(context.Context) error { return nil }

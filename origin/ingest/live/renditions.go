@@ -33,7 +33,7 @@ func (p *packer) describe(f encoder.Format) {
 		describeRenditions(h.Manifest.Renditions, f)
 	})
 	if p.next.segment > 0 {
-		p.saveOutline(f)
+		p.saveOutline()
 	}
 	if p.small == nil && (gainsSmall || len(renditions) > 1) {
 		p.small = p.startSmaller()

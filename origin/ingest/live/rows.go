@@ -24,11 +24,9 @@ type record struct {
 	// Run is the first key window of the latest connection.
 	Run int `json:"run"`
 	// Outline is the manifest without segments. The first segment sets it.
-	Outline *model.Manifest `json:"outline,omitempty"`
-	// Tracks is only for release 0.4, which accepts an encoder only if it sends these.
-	Tracks    string `json:"tracks,omitempty"`
-	LostSmall bool   `json:"lost_small,omitempty"` // the small rendition has failed, and does not return
-	Ending    string `json:"ending,omitempty"`     // the reason, once the end has begun
+	Outline   *model.Manifest `json:"outline,omitempty"`
+	LostSmall bool            `json:"lost_small,omitempty"` // the small rendition has failed, and does not return
+	Ending    string          `json:"ending,omitempty"`     // the reason, once the end has begun
 }
 
 func (r record) withoutKey() record {
@@ -52,23 +50,18 @@ type rows struct{ shows, segments, keys *kv.Bucket }
 
 func rowsIn(db *kv.DB) rows {
 	return rows{
-		shows:    db.Bucket("shows").WithFormat(compat.ShowSettings),
-		segments: db.Bucket("show_segments").WithFormat(compat.Shows),
-		keys:     db.Bucket("stream_keys"), // older releases do not read it
+		shows:    db.Bucket("shows").WithFormat(compat.Shows),
+		segments: db.Bucket("show_segments").WithFormat(compat.ShowSegments),
+		keys:     db.Bucket("stream_keys"),
 	}
 }
 
-// putRecord stores a record in the oldest format that can hold it.
 func (r rows) putRecord(t *kv.Txn, id model.VideoID, rec record) error {
 	raw, err := json.Marshal(rec)
 	if err != nil {
 		return err
 	}
-	bucket := r.shows
-	if !rec.KeyReused {
-		bucket = bucket.WithFormat(compat.Shows)
-	}
-	return t.Put(bucket, []byte(id), raw)
+	return t.Put(r.shows, []byte(id), raw)
 }
 
 func put(b *kv.Bucket, key []byte, row any) error {

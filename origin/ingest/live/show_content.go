@@ -3,11 +3,9 @@ package live
 import (
 	"bytes"
 	"context"
-	"fmt"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/ingest/encoder"
 	"github.com/streamgate/streamgate/origin/media/crypt"
 )
 
@@ -47,20 +45,8 @@ func (sh *show) saveSegment(row segmentRow) error {
 	return nil
 }
 
-func (sh *show) saveOutline(latest encoder.Format) error {
-	return sh.save(func(r *record) {
-		r.Outline = outline(&sh.current().Manifest)
-		r.Tracks = tracksOf(latest)
-	})
-}
-
-// tracksOf describes a format in the words of release 0.4.
-func tracksOf(f encoder.Format) string {
-	sound := fmt.Sprintf("%d-channel sound at %d Hz", f.Sound.ChannelConfig, f.Sound.SampleRate)
-	if !f.HasPicture() {
-		return sound
-	}
-	return "a picture and " + sound
+func (sh *show) saveOutline() error {
+	return sh.save(func(r *record) { r.Outline = outline(&sh.current().Manifest) })
 }
 
 func (sh *show) goLive(ctx context.Context) error {

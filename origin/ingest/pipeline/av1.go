@@ -8,7 +8,6 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/origin/media/encode"
 	"github.com/streamgate/streamgate/origin/media/ladder"
 	"github.com/streamgate/streamgate/origin/media/pack"
@@ -48,9 +47,6 @@ func (p *Pipeline) PackAV1(ctx context.Context, v model.Video, plan *model.Plan)
 	packer := pack.Packer{Blobs: content{p.Store, v.ID}, Keys: p.Keys}
 	if plan == nil {
 		return packer.SetAV1(ctx, v.Manifest, model.Plan{}, nil)
-	}
-	if !compat.Enabled(compat.AV1) {
-		return nil, compat.ErrHeld("AV1")
 	}
 	tracks, err := encode.Open(*plan, p.av1Chunks(v))
 	if err != nil {

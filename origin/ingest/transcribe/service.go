@@ -11,7 +11,6 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/origin/media/caption"
 	"github.com/streamgate/streamgate/origin/media/speech"
@@ -144,8 +143,6 @@ func (s *Service) checkRequest(spoken, field string) (string, error) {
 	switch {
 	case s.Server == nil:
 		return "", fault.New(op, fault.Conflict, "this site has no transcription server: its operator must set origin.transcription.url")
-	case !compat.Enabled(compat.SealedCaptions):
-		return "", compat.ErrHeld("generating captions")
 	case err != nil || confidence != language.Exact:
 		return "", fault.At(op, fault.Invalid, field, "%.40q: want the language that is spoken, such as en or pt-BR", spoken)
 	}

@@ -12,7 +12,6 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/origin/shop/cards/stripe"
 )
 
@@ -105,8 +104,6 @@ func (s *Service) Connect(ctx context.Context, key, by string, force bool) error
 	switch {
 	case err != nil:
 		return err
-	case compat.Held():
-		return compat.ErrHeld("selling by card")
 	case s.cfg.PublicURL == "":
 		return fault.New(op, fault.Conflict, "buyers cannot return from Stripe until the operator sets origin.public_url")
 	}

@@ -5,7 +5,6 @@ import (
 	"context"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/origin/shop/cards/entitlement"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
@@ -63,12 +62,8 @@ func (s *Service) admit(ctx context.Context, t *signedOrder, n NewCheckout, c pa
 
 // checkAsLink cannot stop a second purchase, because nothing is known about the buyer.
 func (n NewCheckout) checkAsLink() error {
-	const op = "origin/shop/cards"
-	switch {
-	case n.To != (passes.Recipient{}) || n.Replaces != "":
-		return fault.At(op, fault.Invalid, "/deliver", "a link is bought without a recipient, and replaces no membership")
-	case compat.Held(): // release 0.5 would mint the pass to the zero address
-		return fault.At(op, fault.Conflict, "/deliver", "this pass cannot be bought as a link until the site's upgrade is complete")
+	if n.To != (passes.Recipient{}) || n.Replaces != "" {
+		return fault.At("origin/shop/cards", fault.Invalid, "/deliver", "a link is bought without a recipient, and replaces no membership")
 	}
 	return nil
 }

@@ -8,7 +8,6 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/media/title"
 	"github.com/streamgate/streamgate/internal/model/locale"
-	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/origin/shop/cards/consent"
 	"github.com/streamgate/streamgate/origin/shop/cards/money"
 )
@@ -99,8 +98,6 @@ func (s *Service) checkOptions(added Options) error {
 	switch {
 	case utf8.RuneCountInString(added.ConsentText) > maxConsentText || !title.Printable(added.ConsentText):
 		return fault.At(op, fault.Invalid, "/consent_text", "want up to %d visible characters", maxConsentText)
-	case compat.Held() && added != (Options{ConsentText: added.ConsentText}):
-		return compat.ErrHeld("this option")
 	case added.Consent && s.termsURL() == "":
 		return fault.At(op, fault.Conflict, "/consent",
 			"buyers cannot accept terms that the site lacks: add them under Site in the studio, or with 'streamgate site set'")

@@ -11,7 +11,6 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/locale"
-	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/origin/shop/cards/stripe"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
@@ -81,8 +80,6 @@ func (t Terms) check(c passes.Collection) error {
 	case t.TrialDays > 0 && !c.EmailLogin:
 		return fault.At(op, fault.Conflict, "/trial_days",
 			"each customer gets one trial, and is known by their email account: turn email sign-in on for this pass")
-	case t.hasNewTerms() && compat.Held():
-		return compat.ErrHeld("a trial, tax on top or a code for one pass")
 	case t.Every == "":
 	case t.Every != "month" && t.Every != "year":
 		return fault.At(op, fault.Invalid, "/every", "%.20q: want month or year", t.Every)

@@ -8,7 +8,6 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/origin/account"
 )
 
@@ -65,16 +64,7 @@ func (o *order) noteAccount(to Recipient) {
 	}
 }
 
-// CheckEmailLogin fails while a rollout can be undone, because the previous release has no way to sign in by email.
-func CheckEmailLogin() error {
-	if compat.Held() {
-		return compat.ErrHeld("signing in by email")
-	}
-	return nil
-}
-
 // Switch allows or ends new deliveries to email accounts. Passes that are in one stay there, and keep working.
-// The caller must have called CheckEmailLogin.
 func (s Accounts) Switch(contract model.Address, isOn bool) (Collection, error) {
 	return Collections(s).summaryAfter(contract, func(c *collection) error { return s.commit(c, &emailLogin{isOn}) })
 }

@@ -11,7 +11,6 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/origin/account"
 )
 
@@ -155,7 +154,7 @@ func (s Claims) expectedWait(l link) time.Duration {
 	if !c.busy[p.Number] {
 		ahead, _ := slices.BinarySearchFunc(s.queues[c.Chain], p.AskedAt, time.Time.Compare)
 		perRound := claimsLane.batches() * s.batchSize(c.Chain)
-		if c.batches == batchesOff || compat.Held() {
+		if c.batches == batchesOff {
 			perRound = crowd
 		}
 		rounds += 1 + ahead/perRound

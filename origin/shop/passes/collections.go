@@ -86,9 +86,7 @@ func (s Collections) Create(n NewCollection) (Collection, error) {
 		c.request = evm.Keccak256([]byte(n.Key))
 	}
 	_, _ = rand.Read(c.Salt[:]) // never returns an error
-	if err := s.chooseContract(c, wanted); err != nil {
-		return Collection{}, err
-	}
+	c.profile = s.firstProfile(c, wanted)
 	code := c.code()
 	c.Salt = adoption.SignSalt(s.cfg.Key, c.Chain, c.Salt, code, c.terms())
 	c.Contract = payer.AddressOf(c.Salt, code)

@@ -13,7 +13,6 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
-	"github.com/streamgate/streamgate/internal/storage/compat"
 )
 
 const (
@@ -213,19 +212,11 @@ func (s *registry) rewriteProfile(c *collection, p Profile) error {
 	return s.commit(c, &next)
 }
 
-// chooseContract decides whether a new collection is a clone with a profile. While a rollout can be undone it is not,
-// because the previous release could not deploy it.
-func (s Collections) chooseContract(c *collection, p Profile) error {
-	if compat.Held() {
-		// The older contract puts its name into JSON as it is.
-		if p != (Profile{}) || strings.ContainsAny(c.Name, `"\`) {
-			return compat.ErrHeld("a pass with a description, an owner or quotes in its name")
-		}
-		return nil
-	}
-	c.profile = &profile{ProfileStatus: ProfileStatus{Profile: p, State: Done}, FirstPage: s.pageOf(c)}
+// firstProfile returns the profile of a new collection.
+func (s Collections) firstProfile(c *collection, p Profile) *profile {
+	first := &profile{ProfileStatus: ProfileStatus{Profile: p, State: Done}, FirstPage: s.pageOf(c)}
 	if p != (Profile{}) {
-		c.profile.State = Waiting // the creation code has only the page
+		first.State = Waiting // the creation code has only the page
 	}
-	return nil
+	return first
 }

@@ -5,9 +5,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 	"github.com/streamgate/streamgate/origin/shop/sponsor"
@@ -38,27 +36,6 @@ func TestClaimsKeepToTheirShareOfTheDailyLimit(t *testing.T) {
 		time.Sleep(24 * time.Hour)
 		if got := s.Collections.List()[0].Given; got != (passes.Given{Done: 31}) {
 			t.Errorf("on the second day: %+v", got)
-		}
-	})
-}
-
-func TestOnlyPermanentGiftsWorkDuringARollout(t *testing.T) {
-	compat.Hold(compat.Passes - 1)
-	defer compat.Hold(0)
-	synctest.Test(t, func(t *testing.T) {
-		db := &rows{all: map[string][]byte{}}
-		s, stop := run(t, &chain{owners: map[string]model.Wallet{}}, db, 100)
-		defer stop()
-		made, _ := s.Collections.Create(passes.NewCollection{Name: "Crew"})
-		_, permanent := s.Holders.Give(made.Contract, crowd(0, 1), 0)
-		_, expiring := s.Holders.Give(made.Contract, crowd(1, 2), 60)
-		_, link := s.Orders.Links(made.Contract, account.Maker{}, passes.NewOrder{ID: "1"})
-		synctest.Wait()
-		if permanent != nil || fault.KindOf(expiring) != fault.Conflict || fault.KindOf(link) != fault.Conflict {
-			t.Errorf("permanent: %v; expiring: %v; link: %v", permanent, expiring, link)
-		}
-		if got := s.Collections.List()[0].Given; got != (passes.Given{Done: 1}) || len(db.records.all) != 0 {
-			t.Errorf("%+v, %d records", got, len(db.records.all))
 		}
 	})
 }

@@ -9,7 +9,6 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/passkey"
-	"github.com/streamgate/streamgate/internal/storage/compat"
 )
 
 // Config.Records has what an older release would misread in Config.Store. A key is the address of the collection,
@@ -63,9 +62,6 @@ func (s *registry) saveAll(all map[*collection][]record) error {
 	}
 	if len(keys) == 0 {
 		return nil
-	}
-	if !compat.Enabled(compat.Passes) {
-		return compat.ErrHeld("this use of passes")
 	}
 
 	if err := s.domains.Save(); err != nil {

@@ -11,7 +11,6 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
-	"github.com/streamgate/streamgate/internal/storage/compat"
 )
 
 // Sales starts and ends the contracts that sell passes for coins or tokens.
@@ -87,9 +86,6 @@ type NewSale struct {
 // returns the same sale. With ByCreator, the caller must send the returned data to the CREATE2 deployer.
 func (s Sales) Sell(ctx context.Context, contract model.Address, n NewSale) (Sale, []byte, error) {
 	const op = "origin/shop/passes.Sell"
-	if n.isForToken() && compat.Held() {
-		return Sale{}, nil, compat.ErrHeld("a sale for a token")
-	}
 	s.mu.Lock()
 	c, err := s.usable(contract)
 	deployed := err == nil && c.State == Done
@@ -233,7 +229,7 @@ func (s Sales) Observe(seen model.Sale) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	c := s.collections[seen.Pass]
-	if c == nil || c.Chain != seen.Chain || !compat.Enabled(compat.Passes) {
+	if c == nil || c.Chain != seen.Chain {
 		return
 	}
 	var next sale

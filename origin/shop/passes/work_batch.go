@@ -12,7 +12,6 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/origin/shop/due"
 	"github.com/streamgate/streamgate/origin/shop/sponsor"
 )
@@ -38,10 +37,9 @@ const (
 	batchesOff // they have failed, and are set up again while passes are minted one by one
 )
 
-// wantsBatches reports whether batches should be set up now. During a rollout they should not: the previous release
-// would not know which passes a pending one has.
+// wantsBatches reports whether batches should be set up now.
 func (c *collection) wantsBatches() bool {
-	if c.batches == batchesOn || compat.Held() {
+	if c.batches == batchesOn {
 		return false
 	}
 	waiting := 0

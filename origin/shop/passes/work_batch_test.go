@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
@@ -28,15 +27,13 @@ func withCollection(t *testing.T, c *chain, daily int64, test func(*testing.T, *
 
 func TestTransactionsForACrowd(t *testing.T) {
 	for name, c := range map[string]struct {
-		mostInBatch, held, want int
+		mostInBatch, want int
 	}{
 		"full batches":                     {mostInBatch: 10, want: 4},
 		"the node rejects the larger ones": {mostInBatch: 2, want: 22},
 		"no batches can be set up":         {want: 40},
-		"a rollout can still be undone":    {mostInBatch: 10, held: compat.Passes, want: 40},
 	} {
 		node := &chain{mostInBatch: c.mostInBatch}
-		compat.Hold(c.held)
 		withCollection(t, node, 1000, func(t *testing.T, s *passes.Service, contract model.Address) {
 			_, _ = s.Holders.Give(contract, crowd(0, 40), 0)
 			time.Sleep(time.Minute)
@@ -45,7 +42,6 @@ func TestTransactionsForACrowd(t *testing.T) {
 				t.Errorf("%s: %+v after %d transactions, want %d", name, got, node.sent, c.want)
 			}
 		})
-		compat.Hold(0)
 	}
 }
 

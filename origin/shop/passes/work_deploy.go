@@ -111,7 +111,7 @@ func (s worker) writeProfile(ctx context.Context, c *collection) due.Result {
 const factoryJob = "passkeys"
 
 // deployFactory puts the factory of passkey accounts on a chain. Our nodes need none, but anybody else who checks
-// such a login does, including watchers of older releases.
+// such a login does.
 func (s worker) deployFactory(ctx context.Context, chain model.ChainID) due.Result {
 	payer := s.cfg.Payers[chain]
 	err := s.pay(ctx, chain, fmt.Sprintf("%s/%d", factoryJob, chain), func(log model.PaymentLog) error {

@@ -9,7 +9,6 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/origin/shop/due"
 	"github.com/streamgate/streamgate/origin/shop/sponsor"
 )
@@ -232,7 +231,7 @@ func (w work) giveAnother(number int64) (bool, error) {
 	}
 	was := w.c.passes[number]
 	w.c.retally(number, func() { was.taken = true })
-	if was.Replaced || was.leaving() || w.c.room("", 1) != nil || !compat.Enabled(compat.Passes) {
+	if was.Replaced || was.leaving() || w.c.room("", 1) != nil {
 		return was.Replaced, nil
 	}
 	old, number := *was, w.c.deriveNumber(was.Wallet, map[int64]bool{})

@@ -31,7 +31,7 @@ type TaskRequest struct {
 	Wait  float64 `json:"wait_seconds"` // at most MaxWait
 	// AV1Encoder is the worker's encode.AV1Encoder. It gets chunks of AV1 only if the origin has the same.
 	AV1Encoder string `json:"av1_encoder,omitempty"`
-	// Marks is true if the worker can encode traced videos. Those of release 0.4 cannot.
+	// Marks says that the worker can encode traced videos. One that cannot is refused, because it would leave them unmarked.
 	Marks bool `json:"marks,omitempty"`
 }
 

@@ -150,11 +150,18 @@ func TestWorkerGetsTheNextChunkIfTheSourceOfOneIsMissing(t *testing.T) {
 			return func() {}
 		}
 		asked, got := time.Now(), httptest.NewRecorder()
-		must(t, s.ask(got, httptest.NewRequest(http.MethodPost, "/chunks", strings.NewReader(`{"build": "any", "wait_seconds": 20}`))))
+		must(t, s.ask(got, httptest.NewRequest(http.MethodPost, "/chunks", strings.NewReader(`{"build": "any", "marks": true, "wait_seconds": 20}`))))
 		if took := time.Since(asked); got.Code != http.StatusOK || took > 2*time.Second {
 			t.Errorf("status %d after %v", got.Code, took)
 		}
 	})
+}
+
+func TestWorkerThatWouldLeaveTracedVideosUnmarkedIsRefused(t *testing.T) {
+	poll := httptest.NewRequest(http.MethodPost, "/chunks", strings.NewReader(`{"wait_seconds": 20}`))
+	if err := new(Service).ask(httptest.NewRecorder(), poll); fault.FieldOf(err) != "marks" {
+		t.Errorf("got %v, want a refusal", err)
+	}
 }
 
 func TestStoredChunkIsNotReceivedAgain(t *testing.T) {

@@ -120,6 +120,9 @@ func (s *Service) ask(w http.ResponseWriter, r *http.Request) error {
 	if err := readJSON(w, r, &q); err != nil {
 		return err
 	}
+	if !q.Marks {
+		return fault.At(op, fault.Conflict, "marks", "this worker's release is too old: install the release that the origin runs")
+	}
 	if q.Build != s.cfg.Build {
 		return fault.At(op, fault.Conflict, "build", "this worker has %q, the origin %q: install the same release of StreamGate and of ffmpeg on both", q.Build, s.cfg.Build)
 	}

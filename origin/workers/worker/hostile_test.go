@@ -44,7 +44,7 @@ func TestWrongResultsAreRefused(t *testing.T) {
 	must(t, err)
 	ask := func() dispatch.Task {
 		t.Helper()
-		q, err := json.Marshal(dispatch.TaskRequest{Build: build, Room: 1 << 30, Wait: 10})
+		q, err := json.Marshal(dispatch.TaskRequest{Build: build, Marks: true, Room: 1 << 30, Wait: 10})
 		must(t, err)
 		status, _, raw := o.call(hostile, "POST", "", bytes.NewReader(q))
 		var task dispatch.Task

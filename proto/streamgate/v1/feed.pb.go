@@ -477,8 +477,7 @@ type FeedPull struct {
 	Contracts []*FeedContracts `protobuf:"bytes,2,rep,name=contracts,proto3" json:"contracts,omitempty"`
 	// Contracts that sessions depend on now. It only tells a watcher which logs are worth a subscription.
 	InUse []*FeedContracts `protobuf:"bytes,3,rep,name=in_use,json=inUse,proto3" json:"in_use,omitempty"`
-	// Feeds of chains that may rest as far as this edge is concerned. Any other cursor keeps its chain awake, as all those
-	// of release 0.5 do.
+	// Feeds of chains that may rest as far as this edge is concerned. Any other cursor keeps its chain awake.
 	Unneeded      []string `protobuf:"bytes,4,rep,name=unneeded,proto3" json:"unneeded,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

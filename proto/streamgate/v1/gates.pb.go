@@ -139,7 +139,7 @@ type GateAnswer struct {
 	Admits bool `protobuf:"varint,2,opt,name=admits,proto3" json:"admits,omitempty"`
 	// Ids of the tokens that gave the right, if the gate tells them apart.
 	Tokens []string `protobuf:"bytes,3,rep,name=tokens,proto3" json:"tokens,omitempty"`
-	// The contracts of all rules that admit the wallet. Release 0.4 sends neither this nor the next.
+	// The contracts of all rules that admit the wallet.
 	Through []*GateContract `protobuf:"bytes,4,rep,name=through,proto3" json:"through,omitempty"`
 	// When the right expires or has expired, in Unix seconds; 0 for neither.
 	EndsAtSeconds int64 `protobuf:"varint,5,opt,name=ends_at_seconds,json=endsAtSeconds,proto3" json:"ends_at_seconds,omitempty"`

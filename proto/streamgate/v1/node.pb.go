@@ -49,14 +49,14 @@ type NodeMeta struct {
 	Longitude int32 `protobuf:"zigzag32,12,opt,name=longitude,proto3" json:"longitude,omitempty"`
 	// IP addresses for viewers, 4 or 16 bytes each.
 	PublicAddresses [][]byte `protobuf:"bytes,13,rep,name=public_addresses,json=publicAddresses,proto3" json:"public_addresses,omitempty"`
-	// 100 minus the weight of an edge, so that older releases count as 100.
+	// 100 minus the weight of an edge.
 	WeightReduction uint32 `protobuf:"varint,14,opt,name=weight_reduction,json=weightReduction,proto3" json:"weight_reduction,omitempty"`
 	// When the node's certificate was issued, in Unix seconds: distinguishes a removed node from a new
 	// machine with the same name.
 	CertifiedUnixSeconds int64 `protobuf:"varint,15,opt,name=certified_unix_seconds,json=certifiedUnixSeconds,proto3" json:"certified_unix_seconds,omitempty"`
 	// The edge serves viewers over TCP only.
 	NoHttp3 bool `protobuf:"varint,16,opt,name=no_http3,json=noHttp3,proto3" json:"no_http3,omitempty"`
-	// How far the release has proved itself: waiting, passed, proven or failed. Empty for a release without trials.
+	// How far the release has proved itself: waiting, passed, proven or failed.
 	Trial string `protobuf:"bytes,17,opt,name=trial,proto3" json:"trial,omitempty"`
 	// Of a shared origin: the id that all copies of its database have.
 	Database uint64 `protobuf:"fixed64,18,opt,name=database,proto3" json:"database,omitempty"`
@@ -67,7 +67,9 @@ type NodeMeta struct {
 	// The host of its site.url.
 	Site string `protobuf:"bytes,21,opt,name=site,proto3" json:"site,omitempty"`
 	// The edge has no public certificate for that host.
-	Uncertified   bool `protobuf:"varint,22,opt,name=uncertified,proto3" json:"uncertified,omitempty"`
+	Uncertified bool `protobuf:"varint,22,opt,name=uncertified,proto3" json:"uncertified,omitempty"`
+	// Counts the releases, unlike version, which whoever builds the program may choose: 7 for release 0.7. Zero before that.
+	Release       uint32 `protobuf:"varint,23,opt,name=release,proto3" json:"release,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -256,11 +258,18 @@ func (x *NodeMeta) GetUncertified() bool {
 	return false
 }
 
+func (x *NodeMeta) GetRelease() uint32 {
+	if x != nil {
+		return x.Release
+	}
+	return 0
+}
+
 var File_streamgate_v1_node_proto protoreflect.FileDescriptor
 
 const file_streamgate_v1_node_proto_rawDesc = "" +
 	"\n" +
-	"\x18streamgate/v1/node.proto\x12\rstreamgate.v1\"\xaa\x05\n" +
+	"\x18streamgate/v1/node.proto\x12\rstreamgate.v1\"\xc4\x05\n" +
 	"\bNodeMeta\x12\x16\n" +
 	"\x06region\x18\x01 \x01(\tR\x06region\x12\x14\n" +
 	"\x05roles\x18\x02 \x03(\tR\x05roles\x12 \n" +
@@ -286,7 +295,8 @@ const file_streamgate_v1_node_proto_rawDesc = "" +
 	"\x14promoted_unix_millis\x18\x13 \x01(\x03R\x12promotedUnixMillis\x12\x18\n" +
 	"\areplica\x18\x14 \x01(\bR\areplica\x12\x12\n" +
 	"\x04site\x18\x15 \x01(\tR\x04site\x12 \n" +
-	"\vuncertified\x18\x16 \x01(\bR\vuncertifiedBCZAgithub.com/streamgate/streamgate/proto/streamgate/v1;streamgatev1b\x06proto3"
+	"\vuncertified\x18\x16 \x01(\bR\vuncertified\x12\x18\n" +
+	"\arelease\x18\x17 \x01(\rR\areleaseBCZAgithub.com/streamgate/streamgate/proto/streamgate/v1;streamgatev1b\x06proto3"
 
 var (
 	file_streamgate_v1_node_proto_rawDescOnce sync.Once

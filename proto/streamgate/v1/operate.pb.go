@@ -308,7 +308,7 @@ type NotReady struct {
 	Part string `protobuf:"bytes,1,opt,name=part,proto3" json:"part,omitempty"`
 	// What is wrong, as text for people.
 	Reason string `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"`
-	// What to do: the last sentence of reason, without its full stop. Empty from release 0.5.
+	// What to do: the last sentence of reason, without its full stop.
 	Remedy        string `protobuf:"bytes,3,opt,name=remedy,proto3" json:"remedy,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -787,88 +787,6 @@ func (x *GasStatus) GetAbove() bool {
 	return false
 }
 
-// DrainRequest turns a node's draining on or off.
-type DrainRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Drain         bool                   `protobuf:"varint,1,opt,name=drain,proto3" json:"drain,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *DrainRequest) Reset() {
-	*x = DrainRequest{}
-	mi := &file_streamgate_v1_operate_proto_msgTypes[7]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *DrainRequest) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*DrainRequest) ProtoMessage() {}
-
-func (x *DrainRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_v1_operate_proto_msgTypes[7]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use DrainRequest.ProtoReflect.Descriptor instead.
-func (*DrainRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_v1_operate_proto_rawDescGZIP(), []int{7}
-}
-
-func (x *DrainRequest) GetDrain() bool {
-	if x != nil {
-		return x.Drain
-	}
-	return false
-}
-
-// DrainReply acknowledges a DrainRequest.
-type DrainReply struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *DrainReply) Reset() {
-	*x = DrainReply{}
-	mi := &file_streamgate_v1_operate_proto_msgTypes[8]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *DrainReply) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*DrainReply) ProtoMessage() {}
-
-func (x *DrainReply) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_v1_operate_proto_msgTypes[8]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use DrainReply.ProtoReflect.Descriptor instead.
-func (*DrainReply) Descriptor() ([]byte, []int) {
-	return file_streamgate_v1_operate_proto_rawDescGZIP(), []int{8}
-}
-
 var File_streamgate_v1_operate_proto protoreflect.FileDescriptor
 
 const file_streamgate_v1_operate_proto_rawDesc = "" +
@@ -952,11 +870,7 @@ const file_streamgate_v1_operate_proto_rawDesc = "" +
 	" \x03(\x04R\x05hours\x12\x14\n" +
 	"\x05limit\x18\v \x01(\x04R\x05limit\x12\x14\n" +
 	"\x05above\x18\f \x01(\bR\x05aboveB\x0e\n" +
-	"\f_l1_data_fee\"$\n" +
-	"\fDrainRequest\x12\x14\n" +
-	"\x05drain\x18\x01 \x01(\bR\x05drain\"\f\n" +
-	"\n" +
-	"DrainReplyBCZAgithub.com/streamgate/streamgate/proto/streamgate/v1;streamgatev1b\x06proto3"
+	"\f_l1_data_feeBCZAgithub.com/streamgate/streamgate/proto/streamgate/v1;streamgatev1b\x06proto3"
 
 var (
 	file_streamgate_v1_operate_proto_rawDescOnce sync.Once
@@ -970,7 +884,7 @@ func file_streamgate_v1_operate_proto_rawDescGZIP() []byte {
 	return file_streamgate_v1_operate_proto_rawDescData
 }
 
-var file_streamgate_v1_operate_proto_msgTypes = make([]protoimpl.MessageInfo, 9)
+var file_streamgate_v1_operate_proto_msgTypes = make([]protoimpl.MessageInfo, 7)
 var file_streamgate_v1_operate_proto_goTypes = []any{
 	(*StatusRequest)(nil),  // 0: streamgate.v1.StatusRequest
 	(*StatusReply)(nil),    // 1: streamgate.v1.StatusReply
@@ -979,16 +893,14 @@ var file_streamgate_v1_operate_proto_goTypes = []any{
 	(*ChainStatus)(nil),    // 4: streamgate.v1.ChainStatus
 	(*ProviderStatus)(nil), // 5: streamgate.v1.ProviderStatus
 	(*GasStatus)(nil),      // 6: streamgate.v1.GasStatus
-	(*DrainRequest)(nil),   // 7: streamgate.v1.DrainRequest
-	(*DrainReply)(nil),     // 8: streamgate.v1.DrainReply
-	(*BlockRef)(nil),       // 9: streamgate.v1.BlockRef
+	(*BlockRef)(nil),       // 7: streamgate.v1.BlockRef
 }
 var file_streamgate_v1_operate_proto_depIdxs = []int32{
 	3, // 0: streamgate.v1.StatusReply.reasons:type_name -> streamgate.v1.NotReady
 	4, // 1: streamgate.v1.StatusReply.chains:type_name -> streamgate.v1.ChainStatus
 	3, // 2: streamgate.v1.StatusReply.warnings:type_name -> streamgate.v1.NotReady
 	2, // 3: streamgate.v1.StatusReply.drain:type_name -> streamgate.v1.DrainProgress
-	9, // 4: streamgate.v1.ChainStatus.head:type_name -> streamgate.v1.BlockRef
+	7, // 4: streamgate.v1.ChainStatus.head:type_name -> streamgate.v1.BlockRef
 	6, // 5: streamgate.v1.ChainStatus.gas:type_name -> streamgate.v1.GasStatus
 	5, // 6: streamgate.v1.ChainStatus.providers:type_name -> streamgate.v1.ProviderStatus
 	7, // [7:7] is the sub-list for method output_type
@@ -1011,7 +923,7 @@ func file_streamgate_v1_operate_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_v1_operate_proto_rawDesc), len(file_streamgate_v1_operate_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   9,
+			NumMessages:   7,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -101,7 +101,7 @@ type HeldRight struct {
 	Gate uint32 `protobuf:"varint,1,opt,name=gate,proto3" json:"gate,omitempty"`
 	// 20 bytes.
 	Wallet []byte `protobuf:"bytes,2,opt,name=wallet,proto3" json:"wallet,omitempty"`
-	// The login of a passkey, which the proof must name. Older watchers ignore it.
+	// The login of a passkey, which the proof must name.
 	Passkey       *Voucher `protobuf:"bytes,3,opt,name=passkey,proto3" json:"passkey,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

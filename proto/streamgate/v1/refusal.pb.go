@@ -111,7 +111,7 @@ type DescribeReply struct {
 	Omitted uint32 `protobuf:"varint,2,opt,name=omitted,proto3" json:"omitted,omitempty"`
 	// The sales that could be read, in the order of the request.
 	Sales []*Sale `protobuf:"bytes,3,rep,name=sales,proto3" json:"sales,omitempty"`
-	// Those that take a token. Older nodes would read their prices as wei.
+	// Those that take a token.
 	TokenSales    []*TokenSale `protobuf:"bytes,4,rep,name=token_sales,json=tokenSales,proto3" json:"token_sales,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -391,7 +391,7 @@ type Sale struct {
 	// What the creator can collect, and what the wallet has.
 	Balance string `protobuf:"bytes,15,opt,name=balance,proto3" json:"balance,omitempty"`
 	Coins   string `protobuf:"bytes,16,opt,name=coins,proto3" json:"coins,omitempty"`
-	// Unix seconds of the block at which it was read; 0 from release 0.5.
+	// Unix seconds of the block at which it was read.
 	ReadAt        int64 `protobuf:"varint,17,opt,name=read_at,json=readAt,proto3" json:"read_at,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -482,88 +482,6 @@ func (x *EdgeChoice) GetUrl() string {
 	return ""
 }
 
-// WeightRequest changes the share of the nearby viewers that an edge gets.
-type WeightRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Percent       uint32                 `protobuf:"varint,1,opt,name=percent,proto3" json:"percent,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *WeightRequest) Reset() {
-	*x = WeightRequest{}
-	mi := &file_streamgate_v1_steering_proto_msgTypes[7]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *WeightRequest) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*WeightRequest) ProtoMessage() {}
-
-func (x *WeightRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_v1_steering_proto_msgTypes[7]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use WeightRequest.ProtoReflect.Descriptor instead.
-func (*WeightRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_v1_steering_proto_rawDescGZIP(), []int{7}
-}
-
-func (x *WeightRequest) GetPercent() uint32 {
-	if x != nil {
-		return x.Percent
-	}
-	return 0
-}
-
-// WeightReply acknowledges a WeightRequest.
-type WeightReply struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *WeightReply) Reset() {
-	*x = WeightReply{}
-	mi := &file_streamgate_v1_steering_proto_msgTypes[8]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *WeightReply) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*WeightReply) ProtoMessage() {}
-
-func (x *WeightReply) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_v1_steering_proto_msgTypes[8]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use WeightReply.ProtoReflect.Descriptor instead.
-func (*WeightReply) Descriptor() ([]byte, []int) {
-	return file_streamgate_v1_steering_proto_rawDescGZIP(), []int{8}
-}
-
 var File_streamgate_v1_steering_proto protoreflect.FileDescriptor
 
 const file_streamgate_v1_steering_proto_rawDesc = "" +
@@ -602,10 +520,7 @@ const file_streamgate_v1_steering_proto_rawDesc = "" +
 	"\vcost_millis\x18\x03 \x01(\x01R\n" +
 	"costMillis\x12\x18\n" +
 	"\areasons\x18\x04 \x03(\tR\areasons\x12\x10\n" +
-	"\x03url\x18\x05 \x01(\tR\x03url\")\n" +
-	"\rWeightRequest\x12\x18\n" +
-	"\apercent\x18\x01 \x01(\rR\apercent\"\r\n" +
-	"\vWeightReplyBCZAgithub.com/streamgate/streamgate/proto/streamgate/v1;streamgatev1b\x06proto3"
+	"\x03url\x18\x05 \x01(\tR\x03urlBCZAgithub.com/streamgate/streamgate/proto/streamgate/v1;streamgatev1b\x06proto3"
 
 var (
 	file_streamgate_v1_steering_proto_rawDescOnce sync.Once
@@ -619,7 +534,7 @@ func file_streamgate_v1_steering_proto_rawDescGZIP() []byte {
 	return file_streamgate_v1_steering_proto_rawDescData
 }
 
-var file_streamgate_v1_steering_proto_msgTypes = make([]protoimpl.MessageInfo, 9)
+var file_streamgate_v1_steering_proto_msgTypes = make([]protoimpl.MessageInfo, 7)
 var file_streamgate_v1_steering_proto_goTypes = []any{
 	(*Note)(nil),            // 0: streamgate.v1.Note
 	(*Notes)(nil),           // 1: streamgate.v1.Notes
@@ -628,8 +543,6 @@ var file_streamgate_v1_steering_proto_goTypes = []any{
 	(*SteeringRequest)(nil), // 4: streamgate.v1.SteeringRequest
 	(*SteeringReply)(nil),   // 5: streamgate.v1.SteeringReply
 	(*EdgeChoice)(nil),      // 6: streamgate.v1.EdgeChoice
-	(*WeightRequest)(nil),   // 7: streamgate.v1.WeightRequest
-	(*WeightReply)(nil),     // 8: streamgate.v1.WeightReply
 }
 var file_streamgate_v1_steering_proto_depIdxs = []int32{
 	0, // 0: streamgate.v1.Notes.notes:type_name -> streamgate.v1.Note
@@ -653,7 +566,7 @@ func file_streamgate_v1_steering_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_v1_steering_proto_rawDesc), len(file_streamgate_v1_steering_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   9,
+			NumMessages:   7,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -89,7 +89,7 @@ func (x *TrustRequest) GetPromotion() *ReplicaPromotion {
 type TrustReply struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
 	Record *TrustRecord           `protobuf:"bytes,1,opt,name=record,proto3" json:"record,omitempty"`
-	// The node applies its own orders in the record. Otherwise it needs a DrainRequest or a WeightRequest.
+	// Always true. Without it, an origin of release 0.6 would repeat the orders in requests that are gone.
 	FollowsOrders bool `protobuf:"varint,2,opt,name=follows_orders,json=followsOrders,proto3" json:"follows_orders,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -143,7 +143,7 @@ func (x *TrustReply) GetFollowsOrders() bool {
 type TrustRecord struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
 	Removed []*RemovedNode         `protobuf:"bytes,1,rep,name=removed,proto3" json:"removed,omitempty"`
-	// The upgrade from the release without this record is complete.
+	// Always true. Without it, a node of release 0.6 would accept keys and logins on an edge's word alone.
 	LegacyEnded   bool                `protobuf:"varint,2,opt,name=legacy_ended,json=legacyEnded,proto3" json:"legacy_ended,omitempty"`
 	Drains        []*Order            `protobuf:"bytes,3,rep,name=drains,proto3" json:"drains,omitempty"`
 	Weights       []*Order            `protobuf:"bytes,4,rep,name=weights,proto3" json:"weights,omitempty"`
@@ -374,8 +374,6 @@ type RemovedNode struct {
 	Name  string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
 	// In Unix milliseconds. Certificates with this name that were issued later are accepted.
 	AtUnixMillis int64 `protobuf:"varint,2,opt,name=at_unix_millis,json=atUnixMillis,proto3" json:"at_unix_millis,omitempty"`
-	// The newest incarnation of the node that was removed.
-	Incarnation uint64 `protobuf:"varint,3,opt,name=incarnation,proto3" json:"incarnation,omitempty"`
 	// The node was an origin.
 	Origin bool `protobuf:"varint,4,opt,name=origin,proto3" json:"origin,omitempty"`
 	// The node was a DNS server.
@@ -426,13 +424,6 @@ func (x *RemovedNode) GetName() string {
 func (x *RemovedNode) GetAtUnixMillis() int64 {
 	if x != nil {
 		return x.AtUnixMillis
-	}
-	return 0
-}
-
-func (x *RemovedNode) GetIncarnation() uint64 {
-	if x != nil {
-		return x.Incarnation
 	}
 	return 0
 }
@@ -490,15 +481,14 @@ const file_streamgate_v1_trust_proto_rawDesc = "" +
 	"\x0eat_unix_millis\x18\x02 \x01(\x03R\fatUnixMillis\x12\x18\n" +
 	"\apercent\x18\x03 \x01(\rR\apercent\x12 \n" +
 	"\vincarnation\x18\x04 \x01(\x04R\vincarnation\x12\x12\n" +
-	"\x04done\x18\x05 \x01(\bR\x04done\"\xba\x01\n" +
+	"\x04done\x18\x05 \x01(\bR\x04done\"\xab\x01\n" +
 	"\vRemovedNode\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12$\n" +
-	"\x0eat_unix_millis\x18\x02 \x01(\x03R\fatUnixMillis\x12 \n" +
-	"\vincarnation\x18\x03 \x01(\x04R\vincarnation\x12\x16\n" +
+	"\x0eat_unix_millis\x18\x02 \x01(\x03R\fatUnixMillis\x12\x16\n" +
 	"\x06origin\x18\x04 \x01(\bR\x06origin\x12\x1f\n" +
 	"\vname_server\x18\x05 \x01(\bR\n" +
 	"nameServer\x12\x16\n" +
-	"\x06worker\x18\x06 \x01(\bR\x06workerBCZAgithub.com/streamgate/streamgate/proto/streamgate/v1;streamgatev1b\x06proto3"
+	"\x06worker\x18\x06 \x01(\bR\x06workerJ\x04\b\x03\x10\x04R\vincarnationBCZAgithub.com/streamgate/streamgate/proto/streamgate/v1;streamgatev1b\x06proto3"
 
 var (
 	file_streamgate_v1_trust_proto_rawDescOnce sync.Once

@@ -74,7 +74,6 @@ export type Name =
   | 'exportCustomers'
   | 'exportEarnings'
   | 'exportVideo'
-  | 'finishUpgrade'
   | 'formats'
   | 'getActivity'
   | 'getAlerts'

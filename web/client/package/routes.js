@@ -62,7 +62,6 @@ export const routes = {
   exportCustomers: {"method":"GET","path":"/v1/customers:export","query":["q","pass","state","watched","order","partial","payment"]},
   exportEarnings: {"method":"GET","path":"/v1/earnings:export","query":["from","to","by"]},
   exportVideo: {"method":"GET","path":"/v1/videos/{video}/archive","query":["keys","recipient"]},
-  finishUpgrade: {"method":"POST","path":"/v1/cluster:finishUpgrade","once":true},
   formats: {"method":"GET","path":"/v1/formats","query":["fields"]},
   getActivity: {"method":"GET","path":"/v1/activity","query":["video","hours","fields"]},
   getAlerts: {"method":"GET","path":"/v1/alerts","query":["fields"]},

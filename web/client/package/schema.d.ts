@@ -701,26 +701,6 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
-    "/v1/cluster:finishUpgrade": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get?: never;
-        put?: never;
-        /**
-         * End support for nodes of release 0.1
-         * @description This cannot be undone. Nodes of release 0.1 get no more content keys, and their logins are refused. The answer is 409 with their names while such nodes, or nodes that do not answer, are in the cluster.
-         */
-        post: operations["finishUpgrade"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
     "/v1/dns:explain": {
         parameters: {
             query?: never;
@@ -4499,10 +4479,6 @@ export interface components {
             /** @description Finish even if known nodes are missing. */
             force?: boolean;
         };
-        FinishUpgradeRequest: {
-            /** @description Finish even if there are old nodes or nodes that do not answer. */
-            force?: boolean;
-        };
         ExplainGateRequest: {
             gate?: components["schemas"]["Gate"];
             /** @description Use the gate of this video, instead of gate. */
@@ -6659,7 +6635,7 @@ export interface components {
             trial?: "waiting" | "passed" | "proven" | "failed";
             /** @description What the cluster holds for the node. Missing if there is nothing. */
             orders?: components["schemas"]["NodeOrders"];
-            /** @description Only while the node is draining, and not from older releases. */
+            /** @description Only while the node is draining. */
             drain?: components["schemas"]["DrainProgress"];
             /** @description How far the node's clock is ahead of this origin's. Missing below a second, and if unknown. */
             clock_offset_ns?: number;
@@ -10536,34 +10512,6 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["KeyRotation"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    finishUpgrade: {
-        parameters: {
-            query?: never;
-            header?: {
-                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
-                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
-            };
-            path?: never;
-            cookie?: never;
-        };
-        requestBody?: {
-            content: {
-                "application/json": components["schemas"]["FinishUpgradeRequest"];
-            };
-        };
-        responses: {
-            /** @description Which nodes have applied a change. */
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["Confirmation"];
                 };
             };
             default: components["responses"]["Problem"];

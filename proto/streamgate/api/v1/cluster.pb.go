@@ -788,51 +788,6 @@ func (x *RotateGossipKeyRequest) GetForce() bool {
 	return false
 }
 
-type FinishUpgradeRequest struct {
-	state protoimpl.MessageState `protogen:"open.v1"`
-	// Finish even if there are old nodes or nodes that do not answer.
-	Force         bool `protobuf:"varint,1,opt,name=force,proto3" json:"force,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *FinishUpgradeRequest) Reset() {
-	*x = FinishUpgradeRequest{}
-	mi := &file_streamgate_api_v1_cluster_proto_msgTypes[11]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *FinishUpgradeRequest) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*FinishUpgradeRequest) ProtoMessage() {}
-
-func (x *FinishUpgradeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_cluster_proto_msgTypes[11]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use FinishUpgradeRequest.ProtoReflect.Descriptor instead.
-func (*FinishUpgradeRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_cluster_proto_rawDescGZIP(), []int{11}
-}
-
-func (x *FinishUpgradeRequest) GetForce() bool {
-	if x != nil {
-		return x.Force
-	}
-	return false
-}
-
 type ExplainDNSRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// IP address of the client.
@@ -844,7 +799,7 @@ type ExplainDNSRequest struct {
 
 func (x *ExplainDNSRequest) Reset() {
 	*x = ExplainDNSRequest{}
-	mi := &file_streamgate_api_v1_cluster_proto_msgTypes[12]
+	mi := &file_streamgate_api_v1_cluster_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -856,7 +811,7 @@ func (x *ExplainDNSRequest) String() string {
 func (*ExplainDNSRequest) ProtoMessage() {}
 
 func (x *ExplainDNSRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_cluster_proto_msgTypes[12]
+	mi := &file_streamgate_api_v1_cluster_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -869,7 +824,7 @@ func (x *ExplainDNSRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainDNSRequest.ProtoReflect.Descriptor instead.
 func (*ExplainDNSRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_cluster_proto_rawDescGZIP(), []int{12}
+	return file_streamgate_api_v1_cluster_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *ExplainDNSRequest) GetClient() string {
@@ -901,7 +856,7 @@ type Steering_Edge struct {
 
 func (x *Steering_Edge) Reset() {
 	*x = Steering_Edge{}
-	mi := &file_streamgate_api_v1_cluster_proto_msgTypes[13]
+	mi := &file_streamgate_api_v1_cluster_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -913,7 +868,7 @@ func (x *Steering_Edge) String() string {
 func (*Steering_Edge) ProtoMessage() {}
 
 func (x *Steering_Edge) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_cluster_proto_msgTypes[13]
+	mi := &file_streamgate_api_v1_cluster_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -978,7 +933,7 @@ type Steering_Server struct {
 
 func (x *Steering_Server) Reset() {
 	*x = Steering_Server{}
-	mi := &file_streamgate_api_v1_cluster_proto_msgTypes[14]
+	mi := &file_streamgate_api_v1_cluster_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -990,7 +945,7 @@ func (x *Steering_Server) String() string {
 func (*Steering_Server) ProtoMessage() {}
 
 func (x *Steering_Server) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_cluster_proto_msgTypes[14]
+	mi := &file_streamgate_api_v1_cluster_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1131,20 +1086,17 @@ const file_streamgate_api_v1_cluster_proto_rawDesc = "" +
 	"invitation\"F\n" +
 	"\x16RotateGossipKeyRequest\x12\x16\n" +
 	"\x06finish\x18\x01 \x01(\bR\x06finish\x12\x14\n" +
-	"\x05force\x18\x02 \x01(\bR\x05force\",\n" +
-	"\x14FinishUpgradeRequest\x12\x14\n" +
-	"\x05force\x18\x01 \x01(\bR\x05force\"s\n" +
+	"\x05force\x18\x02 \x01(\bR\x05force\"s\n" +
 	"\x11ExplainDNSRequest\x12\x1c\n" +
 	"\x06client\x18\x01 \x01(\tB\x04\xe2A\x01\x02R\x06client\x12@\n" +
 	"\x06fields\x18\x02 \x01(\v2\x1a.google.protobuf.FieldMaskB\f\x8a\xe7\x18\b\n" +
-	"\x06FieldsR\x06fields2\xe7\x06\n" +
+	"\x06FieldsR\x06fields2\xdf\x05\n" +
 	"\x0eClusterService\x12\x92\x01\n" +
 	"\x13ListNodeInvitations\x12-.streamgate.api.v1.ListNodeInvitationsRequest\x1a..streamgate.api.v1.ListNodeInvitationsResponse\"\x1c\x82\xd3\xe4\x93\x02\x16\x12\x14/v1/node_invitations\x12\x9c\x01\n" +
 	"\n" +
 	"InviteNode\x12$.streamgate.api.v1.InviteNodeRequest\x1a!.streamgate.api.v1.NodeInvitation\"E\x8a\xe7\x18\"\b\xc9\x01\x12\x1dThe invitation with its code.\x82\xd3\xe4\x93\x02\x19:\x01*\"\x14/v1/node_invitations\x12\x94\x01\n" +
 	"\x14RevokeNodeInvitation\x12..streamgate.api.v1.RevokeNodeInvitationRequest\x1a!.streamgate.api.v1.NodeInvitation\")\x82\xd3\xe4\x93\x02#*!/v1/node_invitations/{invitation}\x12\x8a\x01\n" +
-	"\x0fRotateGossipKey\x12).streamgate.api.v1.RotateGossipKeyRequest\x1a\x1e.streamgate.api.v1.KeyRotation\",\x8a\xe7\x18\x020\x01\x82\xd3\xe4\x93\x02 :\x01*\"\x1b/v1/cluster:rotateGossipKey\x12\x85\x01\n" +
-	"\rFinishUpgrade\x12'.streamgate.api.v1.FinishUpgradeRequest\x1a\x1f.streamgate.api.v1.Confirmation\"*\x8a\xe7\x18\x020\x01\x82\xd3\xe4\x93\x02\x1e:\x01*\"\x19/v1/cluster:finishUpgrade\x12h\n" +
+	"\x0fRotateGossipKey\x12).streamgate.api.v1.RotateGossipKeyRequest\x1a\x1e.streamgate.api.v1.KeyRotation\",\x8a\xe7\x18\x020\x01\x82\xd3\xe4\x93\x02 :\x01*\"\x1b/v1/cluster:rotateGossipKey\x12h\n" +
 	"\n" +
 	"ExplainDNS\x12$.streamgate.api.v1.ExplainDNSRequest\x1a\x1b.streamgate.api.v1.Steering\"\x17\x82\xd3\xe4\x93\x02\x11\x12\x0f/v1/dns:explain\x1a\v\x8a\xe7\x18\aclusterBp\x8a\xe7\x18,\n" +
 	"\bNodeRole\x1a \x12\x1eorigin edge watcher dns workerZ>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
@@ -1161,7 +1113,7 @@ func file_streamgate_api_v1_cluster_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_cluster_proto_rawDescData
 }
 
-var file_streamgate_api_v1_cluster_proto_msgTypes = make([]protoimpl.MessageInfo, 15)
+var file_streamgate_api_v1_cluster_proto_msgTypes = make([]protoimpl.MessageInfo, 14)
 var file_streamgate_api_v1_cluster_proto_goTypes = []any{
 	(*NodeInvitation)(nil),              // 0: streamgate.api.v1.NodeInvitation
 	(*PendingNode)(nil),                 // 1: streamgate.api.v1.PendingNode
@@ -1174,39 +1126,36 @@ var file_streamgate_api_v1_cluster_proto_goTypes = []any{
 	(*InviteNodeRequest)(nil),           // 8: streamgate.api.v1.InviteNodeRequest
 	(*RevokeNodeInvitationRequest)(nil), // 9: streamgate.api.v1.RevokeNodeInvitationRequest
 	(*RotateGossipKeyRequest)(nil),      // 10: streamgate.api.v1.RotateGossipKeyRequest
-	(*FinishUpgradeRequest)(nil),        // 11: streamgate.api.v1.FinishUpgradeRequest
-	(*ExplainDNSRequest)(nil),           // 12: streamgate.api.v1.ExplainDNSRequest
-	(*Steering_Edge)(nil),               // 13: streamgate.api.v1.Steering.Edge
-	(*Steering_Server)(nil),             // 14: streamgate.api.v1.Steering.Server
-	(*timestamppb.Timestamp)(nil),       // 15: google.protobuf.Timestamp
-	(*fieldmaskpb.FieldMask)(nil),       // 16: google.protobuf.FieldMask
+	(*ExplainDNSRequest)(nil),           // 11: streamgate.api.v1.ExplainDNSRequest
+	(*Steering_Edge)(nil),               // 12: streamgate.api.v1.Steering.Edge
+	(*Steering_Server)(nil),             // 13: streamgate.api.v1.Steering.Server
+	(*timestamppb.Timestamp)(nil),       // 14: google.protobuf.Timestamp
+	(*fieldmaskpb.FieldMask)(nil),       // 15: google.protobuf.FieldMask
 }
 var file_streamgate_api_v1_cluster_proto_depIdxs = []int32{
-	15, // 0: streamgate.api.v1.NodeInvitation.created_at:type_name -> google.protobuf.Timestamp
-	15, // 1: streamgate.api.v1.NodeInvitation.expires_at:type_name -> google.protobuf.Timestamp
+	14, // 0: streamgate.api.v1.NodeInvitation.created_at:type_name -> google.protobuf.Timestamp
+	14, // 1: streamgate.api.v1.NodeInvitation.expires_at:type_name -> google.protobuf.Timestamp
 	1,  // 2: streamgate.api.v1.Confirmation.pending:type_name -> streamgate.api.v1.PendingNode
 	4,  // 3: streamgate.api.v1.KeyRotation.cluster_secret:type_name -> streamgate.api.v1.SecretReplacement
 	1,  // 4: streamgate.api.v1.SecretReplacement.pending:type_name -> streamgate.api.v1.PendingNode
 	1,  // 5: streamgate.api.v1.SecretReplacement.unsaved:type_name -> streamgate.api.v1.PendingNode
-	13, // 6: streamgate.api.v1.Steering.edges:type_name -> streamgate.api.v1.Steering.Edge
-	14, // 7: streamgate.api.v1.Steering.dns:type_name -> streamgate.api.v1.Steering.Server
-	16, // 8: streamgate.api.v1.ListNodeInvitationsRequest.fields:type_name -> google.protobuf.FieldMask
+	12, // 6: streamgate.api.v1.Steering.edges:type_name -> streamgate.api.v1.Steering.Edge
+	13, // 7: streamgate.api.v1.Steering.dns:type_name -> streamgate.api.v1.Steering.Server
+	15, // 8: streamgate.api.v1.ListNodeInvitationsRequest.fields:type_name -> google.protobuf.FieldMask
 	0,  // 9: streamgate.api.v1.ListNodeInvitationsResponse.node_invitations:type_name -> streamgate.api.v1.NodeInvitation
-	16, // 10: streamgate.api.v1.ExplainDNSRequest.fields:type_name -> google.protobuf.FieldMask
+	15, // 10: streamgate.api.v1.ExplainDNSRequest.fields:type_name -> google.protobuf.FieldMask
 	6,  // 11: streamgate.api.v1.ClusterService.ListNodeInvitations:input_type -> streamgate.api.v1.ListNodeInvitationsRequest
 	8,  // 12: streamgate.api.v1.ClusterService.InviteNode:input_type -> streamgate.api.v1.InviteNodeRequest
 	9,  // 13: streamgate.api.v1.ClusterService.RevokeNodeInvitation:input_type -> streamgate.api.v1.RevokeNodeInvitationRequest
 	10, // 14: streamgate.api.v1.ClusterService.RotateGossipKey:input_type -> streamgate.api.v1.RotateGossipKeyRequest
-	11, // 15: streamgate.api.v1.ClusterService.FinishUpgrade:input_type -> streamgate.api.v1.FinishUpgradeRequest
-	12, // 16: streamgate.api.v1.ClusterService.ExplainDNS:input_type -> streamgate.api.v1.ExplainDNSRequest
-	7,  // 17: streamgate.api.v1.ClusterService.ListNodeInvitations:output_type -> streamgate.api.v1.ListNodeInvitationsResponse
-	0,  // 18: streamgate.api.v1.ClusterService.InviteNode:output_type -> streamgate.api.v1.NodeInvitation
-	0,  // 19: streamgate.api.v1.ClusterService.RevokeNodeInvitation:output_type -> streamgate.api.v1.NodeInvitation
-	3,  // 20: streamgate.api.v1.ClusterService.RotateGossipKey:output_type -> streamgate.api.v1.KeyRotation
-	2,  // 21: streamgate.api.v1.ClusterService.FinishUpgrade:output_type -> streamgate.api.v1.Confirmation
-	5,  // 22: streamgate.api.v1.ClusterService.ExplainDNS:output_type -> streamgate.api.v1.Steering
-	17, // [17:23] is the sub-list for method output_type
-	11, // [11:17] is the sub-list for method input_type
+	11, // 15: streamgate.api.v1.ClusterService.ExplainDNS:input_type -> streamgate.api.v1.ExplainDNSRequest
+	7,  // 16: streamgate.api.v1.ClusterService.ListNodeInvitations:output_type -> streamgate.api.v1.ListNodeInvitationsResponse
+	0,  // 17: streamgate.api.v1.ClusterService.InviteNode:output_type -> streamgate.api.v1.NodeInvitation
+	0,  // 18: streamgate.api.v1.ClusterService.RevokeNodeInvitation:output_type -> streamgate.api.v1.NodeInvitation
+	3,  // 19: streamgate.api.v1.ClusterService.RotateGossipKey:output_type -> streamgate.api.v1.KeyRotation
+	5,  // 20: streamgate.api.v1.ClusterService.ExplainDNS:output_type -> streamgate.api.v1.Steering
+	16, // [16:21] is the sub-list for method output_type
+	11, // [11:16] is the sub-list for method input_type
 	11, // [11:11] is the sub-list for extension type_name
 	11, // [11:11] is the sub-list for extension extendee
 	0,  // [0:11] is the sub-list for field type_name
@@ -1222,14 +1171,14 @@ func file_streamgate_api_v1_cluster_proto_init() {
 	file_streamgate_api_v1_cluster_proto_msgTypes[3].OneofWrappers = []any{}
 	file_streamgate_api_v1_cluster_proto_msgTypes[4].OneofWrappers = []any{}
 	file_streamgate_api_v1_cluster_proto_msgTypes[7].OneofWrappers = []any{}
-	file_streamgate_api_v1_cluster_proto_msgTypes[14].OneofWrappers = []any{}
+	file_streamgate_api_v1_cluster_proto_msgTypes[13].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_cluster_proto_rawDesc), len(file_streamgate_api_v1_cluster_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   15,
+			NumMessages:   14,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -60,7 +60,7 @@ type Node struct {
 	Trial *string `protobuf:"bytes,17,opt,name=trial,proto3,oneof" json:"trial,omitempty"`
 	// What the cluster holds for the node. Missing if there is nothing.
 	Orders *NodeOrders `protobuf:"bytes,18,opt,name=orders,proto3,oneof" json:"orders,omitempty"`
-	// Only while the node is draining, and not from older releases.
+	// Only while the node is draining.
 	Drain *DrainProgress `protobuf:"bytes,19,opt,name=drain,proto3,oneof" json:"drain,omitempty"`
 	// How far the node's clock is ahead of this origin's. Missing below a second, and if unknown.
 	ClockOffsetNs *int64 `protobuf:"varint,20,opt,name=clock_offset_ns,json=clockOffsetNs,proto3,oneof" json:"clock_offset_ns,omitempty"`
