@@ -1,1 +1,0 @@
-export{t as PassList}from"./list-QKsNCn53.js";

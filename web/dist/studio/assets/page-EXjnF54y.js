@@ -1,0 +1,1 @@
+export{t as CustomerPage}from"./page-C3u7JCB9.js";
