@@ -302,7 +302,7 @@ func (n *node) addMember() error {
 	p.AddCheck(n.loadCheck)
 	n.explainSteering()
 	p.AddService("gossip keys", keyring.NewService(n.Kit, n.Members, n.Log).Run)
-	p.AddService("status and drain", operate.NewService(n.Kit, n.status, n.Drain, n.Log).With(func(r *ask.Request) bool {
+	p.AddService("status", operate.NewService(n.Kit, n.status, n.Log).With(func(r *ask.Request) bool {
 		return n.TrustSync.Answer(r) || n.SecretsService.Answer(r) || n.Authorities.Answer(r)
 	}).WithProgress(n.drainProgress).Run)
 	p.AddService("replacement of certificates", func(ctx context.Context) error { return operate.ServeReplacements(ctx, n.Kit, n.replaceCertificate) })

@@ -25,8 +25,8 @@ const (
 	maxBatches = 4
 	// batchTimeout bounds one batch, including the rights that are then asked about singly.
 	batchTimeout = 10 * time.Second
-	// maxSingleQuestions bounds the single questions of a batch at a time. Watchers of older
-	// releases do not support batches, and must also answer viewers who are waiting.
+	// maxSingleQuestions bounds the single questions of a batch at a time. Watchers must also answer
+	// viewers who are waiting.
 	maxSingleQuestions = 8
 )
 

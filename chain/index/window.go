@@ -23,8 +23,8 @@ func (x *Index) Tip() model.Hash {
 	return x.window[len(x.window)-1].Hash
 }
 
-// setWindow makes an update replace the window. Only the blocks above the last gap are stored, because release 0.5
-// expects consecutive ones.
+// setWindow makes an update replace the window. Only the blocks above the last gap are stored, because release 0.6
+// would never delete the others.
 func (u *update) setWindow(old, next []rpc.Header) {
 	old, next = aboveGaps(old), aboveGaps(next)
 	u.remove, u.add = missingFrom(old, next), missingFrom(next, old)

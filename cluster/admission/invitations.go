@@ -36,7 +36,7 @@ type Invitation struct {
 	Revoked    bool           `json:"revoked,omitempty"`
 	// Reusable lets any number of workers or edges join.
 	Reusable bool `json:"reusable,omitempty"`
-	// By and Epoch identify its maker for Config.Backed. Invitations of the previous release have neither.
+	// By and Epoch identify its maker for Config.Backed. Older stored invitations have neither.
 	By    string `json:"created_by,omitempty"`
 	Epoch int64  `json:"maker_epoch,omitempty"`
 
@@ -68,7 +68,7 @@ func (i Invitation) merge(o Invitation) Invitation {
 		i.Used, i.Node = o.Used, o.Node
 	}
 	i.Revoked = revoked
-	if i.By == "" { // origins of the previous release drop the maker
+	if i.By == "" { // an older stored copy may lack the maker
 		i.By, i.Epoch = o.By, o.Epoch
 	}
 	return i

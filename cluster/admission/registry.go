@@ -95,7 +95,7 @@ func (n Node) merge(o Node) Node {
 		}
 		return o
 	}
-	by, code := max(n.InvitedBy, o.InvitedBy), max(n.Code, o.Code) // origins of the previous release drop them
+	by, code := max(n.InvitedBy, o.InvitedBy), max(n.Code, o.Code) // an older stored copy may lack them
 	if o.IssuedAt > n.IssuedAt {
 		n = o
 	}

@@ -82,7 +82,7 @@ func Addresses(n model.Node) (out []string) {
 // locate adds the addresses that were tried to the reason of a failed check. They would take too much room in a note.
 func locate(reason string, n model.Node) string {
 	if strings.Contains(reason, "not ready") { // the edge has answered
-		return strings.Replace(reason, "not ready: not ready", "not ready", 1) // as older observers put it
+		return reason
 	}
 	if tried := Addresses(n); len(tried) > 0 {
 		return reason + " at " + strings.Join(tried, " and ")

@@ -40,7 +40,7 @@ func TestStateSaysWhyAnEdgeIsOutOfService(t *testing.T) {
 		"failed by one observer": {model.TrialPassed, note(TrialTopic, 7, "wrong bytes"), Down, "origin: failed its trial: wrong bytes,"},
 		"restarted since":        {model.TrialProven, note(TrialTopic, 6, "wrong bytes"), Up, ""},
 		"unreachable":            {model.TrialProven, note(Topic, 7, "connection refused"), Down, "origin: connection refused at 192.0.2.1:8443 and [2001:db8::1]:8443,"},
-		"an older observer":      {model.TrialProven, note(Topic, 7, "not ready: not ready: disk-full"), Down, "origin: not ready: disk-full,"},
+		"not ready":              {model.TrialProven, note(Topic, 7, "not ready: disk-full"), Down, "origin: not ready: disk-full,"},
 	} {
 		edge := model.Node{Name: "edge", Roles: []model.Role{model.EdgeRole}, Incarnation: 7, Weight: 100, PublicURL: "https://edge.example:8443",
 			Public: []netip.Addr{netip.MustParseAddr("192.0.2.1"), netip.MustParseAddr("2001:db8::1")}, Trial: c.stage, Draining: !c.stage.InService()}

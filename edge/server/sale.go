@@ -48,7 +48,7 @@ type saleOffer struct {
 	Claim *claimOffer `json:"claim,omitempty"`
 }
 
-// saleOffers are the sales that a wallet is offered. Older pages take every entry of Sales to have a price in wei.
+// saleOffers are the sales that a wallet is offered. Every entry of Sales has a price in wei.
 type saleOffers struct {
 	Sales      []saleOffer `json:"sales,omitempty"`
 	TokenSales []saleOffer `json:"token_sales,omitempty"`

@@ -5,7 +5,7 @@ import (
 )
 
 // Offer tells viewers whom a gate refuses where they get a pass. A creator stores a link and sales. What viewers get is
-// derived from the gate (internal/model/plans), and has those fields only for older readers.
+// derived from the gate (internal/model/plans), and repeats its first link and sales in those fields.
 type Offer struct {
 	URL   string      `json:"url,omitempty"`   // a page of the creator's choice, over https
 	Words string      `json:"words,omitempty"` // what is there, in the creator's words
@@ -77,7 +77,7 @@ type SaleRef struct {
 // Sale is the state of a sale for one wallet. Price, Balance and Coins are decimal, in wei.
 //
 // A sale for a token has a TokenPrice and a TokenState instead of the first two. Answers keep such sales in lists of
-// their own, because older readers take every entry of "sales" to have a price in wei.
+// their own, because every entry of "sales" has a price in wei.
 type Sale struct {
 	SaleRef
 	Pass         Address   `json:"pass"` // the contract whose passes are sold

@@ -29,8 +29,8 @@ type Verdict struct {
 	Holder Wallet
 	// Until is the chain time at which the right expires; zero for never.
 	Until time.Time
-	// Clock is the chain of Until and its time when the answer was given. Zero from older
-	// watchers; then the time of Block applies.
+	// Clock is the chain of Until and its time when the answer was given. If it is
+	// zero, the time of Block applies.
 	Clock ChainTime
 	// Proof is the answer signed by the watcher that read the chain, if it grants the right.
 	// It proves the right to an origin, which need not trust the edge.

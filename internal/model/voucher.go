@@ -39,7 +39,7 @@ type Viewer struct {
 	Voucher VoucherID
 	Login   LoginID
 	Until   time.Time // when the login ends
-	Signed  Login     // the proof of the login; empty from nodes of the first release
+	Signed  Login     // the proof of the login
 	Video   VideoID   // the only video that the login opens; empty for all
 	// Site is the host of the customer's page where the viewer watches, empty for our own pages.
 	// The session then needs its video's creator to allow that site.

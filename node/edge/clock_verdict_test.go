@@ -20,7 +20,6 @@ type clockEdge struct {
 	model.Node
 	ahead   time.Duration
 	unready bool // for another cause
-	older   bool // of release 0.5
 	judge   clockJudge
 	verdict clockVerdict
 	changes int // of verdict.yields
@@ -40,9 +39,7 @@ func (c *clockCluster) run(d time.Duration) {
 	for range d / clockPoll {
 		c.now = c.now.Add(clockPoll)
 		for _, e := range c.edges {
-			if !e.older {
-				c.poll(e)
-			}
+			c.poll(e)
 		}
 	}
 }
@@ -56,7 +53,7 @@ func (c *clockCluster) poll(e *clockEdge) {
 
 	var others []otherEdge
 	for _, other := range c.edges {
-		if other != e && !other.older {
+		if other != e {
 			note := other.verdict.note
 			note.Ready = note.Right && !other.unready
 			others = append(others, otherEdge{other.Node, note})
@@ -112,7 +109,6 @@ func TestEdgeWithAWrongClockYieldsOnlyToOneWithARightClock(t *testing.T) {
 		"all are equally wrong":   {newClockCluster(early, early, early), "ok ok"},
 		"the other is not ready":  {with(newClockCluster(0, late, 0), func(c *clockCluster) { c.edges[1].unready = true }), "warns ok"},
 		"the other has no weight": {with(newClockCluster(0, late, 0), func(c *clockCluster) { c.edges[1].Weight = 0 }), "warns ok"},
-		"the other is older":      {with(newClockCluster(0, late, 0), func(c *clockCluster) { c.edges[1].older = true }), "warns ok"},
 		"no origin answers":       {with(newClockCluster(0, late, 0), func(c *clockCluster) { clear(c.origins) }), "ok ok"},
 		"a second origin is wrong": {
 			with(newClockCluster(0, 0, late), func(c *clockCluster) { c.origins["second"] = early }), "ok out"},

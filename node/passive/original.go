@@ -116,7 +116,7 @@ func (p probe) askPeer(ctx context.Context, addr string, c conf.Config) bool {
 		return false
 	}
 
-	reply, _ := p.key.open(response.Header.Get(header)) // release 0.5 sends none
+	reply, _ := p.key.open(response.Header.Get(header)) // none from release 0.5, whose backups can be restored
 	hasSameName := response.TLS.PeerCertificates[0].Subject.CommonName == string(c.Node.Name)
 	return hasSameName && p.isFromOriginal(reply)
 }

@@ -59,7 +59,7 @@ func (e Entry) merge(o Entry) Entry {
 	}
 	won.UsedAt, won.Lineage = max(e.UsedAt, o.UsedAt), e.Lineage.merge(o.Lineage)
 	won.Ownership = e.Ownership.merge(o.Ownership, won.Ended)
-	won.noteLosses(e) // an origin of the previous release records none
+	won.noteLosses(e) // an origin of an early release records none
 	return won
 }
 

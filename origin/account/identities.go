@@ -13,7 +13,7 @@ import (
 )
 
 // Identity is the kind of an entry that links a member to an account at the single sign-on provider. Its Name is the
-// issuer. Origins of release 0.5 ignore the kind.
+// issuer.
 //
 // Linking ends the member's passkeys and forgets their wallet, so that neither outlasts the account, at any release.
 // While the identity lasts, the member can get no other way in, even at an origin without a provider.

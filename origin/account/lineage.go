@@ -8,10 +8,10 @@ import (
 // maxAncestors bounds a chain of working keys in which each made the next, because every key stores its chain.
 const maxAncestors = 32
 
-// unknownActor is EndedBy if origins disagree about it, or if an origin of the previous release removed a member.
+// unknownActor is EndedBy if origins disagree about it, or if an origin of an early release removed a member.
 const unknownActor = "unknown"
 
-// Lineage is the part of an entry that ties its authority to its source. Origins of the previous release drop
+// Lineage is the part of an entry that ties its authority to its source. Origins of an early release drop
 // it from the entries that they pass on, so each field merges by itself and never shrinks.
 type Lineage struct {
 	// Epoch is Maker.Epoch of an invitation.
@@ -22,7 +22,7 @@ type Lineage struct {
 	Orphaned bool `json:"orphaned,omitempty"`
 	// Lost has, by scope, the ChangedAt of the last demotion that took the scope from a member.
 	Lost map[string]int64 `json:"lost_at_unix_millis,omitempty"`
-	// EndedBy is who ended a member or a key. It is empty for those that the previous release ended, whose keys
+	// EndedBy is who ended a member or a key. It is empty for those that an early release ended, whose keys
 	// stay unrestricted.
 	EndedBy string `json:"ended_by,omitempty"`
 }
@@ -68,7 +68,7 @@ func (e *Entry) noteLosses(was Entry) {
 	}
 }
 
-// ancestors returns the member and the keys above a key, topmost first. For keys of the previous release it
+// ancestors returns the member and the keys above a key, topmost first. For keys of an early release it
 // follows created_by. The caller holds mu.
 func (a *Accounts) ancestors(key Entry) []string {
 	var below []string

@@ -29,7 +29,7 @@ func loginID(key []byte, _ session) string { return hex.EncodeToString(key[:logi
 // toLogIn is what a login link needs of its maker.
 func toLogIn() Need { return ToAdmit(PeopleWrite) }
 
-// maker returns whose session or login link it is. Links of the previous release have no epoch, so the time of
+// maker returns whose session or login link it is. Links of an early release have no epoch, so the time of
 // their creation stands in.
 func (s session) maker() Maker {
 	if s.Member == "" {

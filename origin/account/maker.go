@@ -9,7 +9,7 @@ import (
 )
 
 // Maker is who made a grant: an invitation, a link, a session or anything else that gives access. It is stored
-// with the grant. The zero value, which grants of the previous release have, is always valid.
+// with the grant. The zero value, which grants of an early release have, is always valid.
 type Maker struct {
 	By string `json:"created_by,omitempty"` // as in Caller.Actor
 	// Epoch is the version of the responsible member's entry when the grant was made. A scope that the member
@@ -136,7 +136,7 @@ func (a *Accounts) actor(name string) (Entry, bool) {
 }
 
 // settle stores the consequences of ended and demoted entries, so that they outlast those entries and reach origins
-// of the previous release. Checks do not depend on it. It returns what has changed. The caller holds mu.
+// of an early release. Checks do not depend on it. It returns what has changed. The caller holds mu.
 func (a *Accounts) settle() (changed []Entry, err error) {
 	now := a.cfg.Now()
 	for _, e := range a.entries {

@@ -10,7 +10,7 @@ import (
 )
 
 // Recovery is the kind of an entry that lets a member create a passkey, or link an account, without signing in. Its
-// code is used like that of an invitation. Origins of release 0.4 ignore the kind, so they cannot mistake it for one.
+// code is used like that of an invitation.
 const Recovery Kind = "recovery_link"
 
 // recoveryLife is short, because whoever has the link can act as the member.

@@ -23,11 +23,10 @@ const (
 // session is somebody who is signed in to the studio.
 type session struct {
 	Member string `json:"member,omitempty"` // id; empty for the operator
-	// Passkey is the id of the one that began the session, which ends with it. Release 0.4 cannot check that. It finds
-	// neither a member nor a token in such a session, and refuses it. A login link has both Member and Passkey.
+	// Passkey is the id of the one that began the session, which ends with it. Such a session has no Member.
+	// A login link has both Member and Passkey.
 	Passkey string `json:"passkey,omitempty"`
-	// Identity is the id of the one that began the session. Such sessions and login links have no Member, so that
-	// release 0.5, which would renew them, refuses them.
+	// Identity is the id of the one that began the session. Such sessions and login links have no Member.
 	Identity string `json:"identity,omitempty"`
 	// Deadline is when the provider's word runs out. A login link passes it on. It is zero without an Identity.
 	Deadline time.Time `json:"deadline,omitzero"`

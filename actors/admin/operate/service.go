@@ -18,7 +18,6 @@ import (
 type Service struct {
 	kit    kit.Kit
 	report func() model.NodeStatus
-	drain  *Switch
 	log    *zap.Logger
 	extra  func(*ask.Request) bool
 	// progress is nil for a node that does not report it.
@@ -27,8 +26,8 @@ type Service struct {
 
 // NewService makes a Service, which answers while Run is running. Its actor calls report, which must
 // not block.
-func NewService(k kit.Kit, report func() model.NodeStatus, drain *Switch, log *zap.Logger) *Service {
-	return &Service{kit: k, report: report, drain: drain, log: log.Named("operate"), extra: func(*ask.Request) bool { return false }}
+func NewService(k kit.Kit, report func() model.NodeStatus, log *zap.Logger) *Service {
+	return &Service{kit: k, report: report, log: log.Named("operate"), extra: func(*ask.Request) bool { return false }}
 }
 
 // With lets f answer the requests of another package, from any node. f returns whether it answered. Call With

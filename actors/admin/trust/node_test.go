@@ -66,7 +66,7 @@ func node(ctx context.Context, raw []byte) error {
 	k := kittest.Kit(n.Transport.System(), log)
 	sync := trust.NewSync(store, n.Asker, n.Members, log)
 	sync.IsGenuine = func(_ model.DatabaseID, p model.ReplicaPromotion) bool { return p == promotion }
-	status := operate.NewService(k, func() model.NodeStatus { return model.NodeStatus{Version: "1"} }, operate.NewSwitch(), log)
+	status := operate.NewService(k, func() model.NodeStatus { return model.NodeStatus{Version: "1"} }, log)
 	status.With(sync.Answer)
 	if err := sync.Follow(printer{}); err != nil {
 		return err

@@ -18,7 +18,7 @@ const (
 	// does not support vouchers rejects this issuer, and so does not mistake the login for one
 	// that a key signed.
 	contractIssuer = "streamgate contract account"
-	// videoIssuer marks tokens that open one video. Other releases would let them open all.
+	// videoIssuer marks tokens that open one video.
 	videoIssuer = "streamgate one video"
 	minTokenKey = 32 // bytes
 )

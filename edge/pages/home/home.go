@@ -153,7 +153,7 @@ func (h *Home) load(ctx context.Context, version uint64) ([]model.ListedVideo, e
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	for i, o := range origins {
-		if errs[i] == nil || fault.KindOf(errs[i]) == fault.NotFound {
+		if errs[i] == nil {
 			h.byOrigin[o.Name] = originList{lists[i], now}
 		} else {
 			failed = errs[i]

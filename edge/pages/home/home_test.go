@@ -80,7 +80,7 @@ func TestListJoinsTheOriginsAndFollowsChanges(t *testing.T) {
 			}
 		}
 		expect("no origin responds", "unavailable")
-		c.errs = map[model.NodeName]error{"b": fault.New("origin", fault.NotFound, "an older release")}
+		c.errs = map[model.NodeName]error{}
 		c.lists["b"] = nil
 		expect("one origin has no lists", "a1 a2 ")
 		c.errs, c.lists["b"] = map[model.NodeName]error{}, []model.ListedVideo{video("b1", 2, "1")}

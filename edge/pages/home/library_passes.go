@@ -9,7 +9,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )
 
@@ -102,7 +101,7 @@ func (p *passList) all(ctx context.Context) (out allPasses) {
 	known := map[model.TokenRef]bool{} // origins that share a database have the same passes
 	for i, list := range lists {
 		if errs[i] != nil {
-			out.partial = out.partial || fault.KindOf(errs[i]) != fault.NotFound
+			out.partial = true
 			continue
 		}
 		out.passkeys.PasskeyDomain = cmp.Or(out.passkeys.PasskeyDomain, list.PasskeyDomain)

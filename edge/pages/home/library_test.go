@@ -17,7 +17,7 @@ const lessonGate = `{"any":[]}`
 
 var coursePass = model.TokenRef{Chain: 1, Contract: model.Address{1}}
 
-// school is the origin "a" with one pass and its lesson, an origin "b" of an older release, and watchers that admit everybody.
+// school is the origin "a" with one pass and its lesson, an origin "b" without passes, and watchers that admit everybody.
 type school struct {
 	originErr, watcherErr error
 	unread                string // the watchers cannot read the gates that contain it
@@ -30,7 +30,7 @@ func (s *school) Away() model.NodeName { return "" }
 
 func (s *school) ManagedPasses(_ context.Context, o model.Node) (*model.ManagedPasses, error) {
 	if o.Name == "b" {
-		return nil, fault.New("test", fault.NotFound, "no such route")
+		return &model.ManagedPasses{}, nil
 	}
 	s.loads.Add(1)
 	return &model.ManagedPasses{Passes: []model.ManagedPass{{Ref: coursePass, Name: "Course"}}}, s.originErr

@@ -18,7 +18,7 @@ const Max = 16
 // maxUnresolved is how many plans an origin sends. Some turn out to be over.
 const maxUnresolved = 2 * Max
 
-// Offer makes an offer of plans. Older readers get the first link and the first sales.
+// Offer makes an offer of plans. It repeats the first link and the first sales.
 func Offer(all []model.OfferPlan) model.Offer {
 	var out model.Offer
 	for _, p := range sufficientFirst(all) {
@@ -110,7 +110,7 @@ func OfPass(pass model.TokenRef, all []model.OfferPlan) model.Offer {
 	return Offer(append(byCard, others...))
 }
 
-// wordsOf labels a link for older readers. Their player translates the two forms of a price.
+// wordsOf labels the link of an offer. The player translates the two forms of a price.
 func wordsOf(p model.OfferPlan) string {
 	switch {
 	case p.Kind != model.CardPlan || p.Words != "":

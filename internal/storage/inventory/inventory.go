@@ -1,7 +1,7 @@
 // Package inventory remembers which parts a data folder has had, so that a lost one is not taken for one that was never
 // made.
 //
-// Each entry is an empty folder. That cannot be truncated, earlier releases ignore it, and no release backs it up, so a
+// Each entry is an empty folder. That cannot be truncated, and no release backs it up, so a
 // restored node starts without expectations.
 package inventory
 

@@ -18,15 +18,14 @@ const (
 	maxReportMS = 100_000 * 3600 * 1000
 )
 
-// day says how a video played on a day. Earlier releases keep nothing else, and can read and write it after a rollback.
+// day says how a video played on a day. Earlier releases keep nothing else.
 type day struct {
 	// RolledUp says that the rollups include this row. Earlier releases drop it when they add to the row.
-	RolledUp bool     `json:"rolled_up,omitempty"`
-	Segments []uint32 `json:"segments,omitempty"`
-	Startups []uint32 `json:"startups,omitempty"`
-	Stalls   uint64   `json:"stalls,omitempty"`
-	Viewers  sketch   `json:"viewers,omitempty"` // salted with the video's id
-	// Release 0.5 drops Experience when it adds to the row, that is, for the day of a rollback.
+	RolledUp   bool             `json:"rolled_up,omitempty"`
+	Segments   []uint32         `json:"segments,omitempty"`
+	Startups   []uint32         `json:"startups,omitempty"`
+	Stalls     uint64           `json:"stalls,omitempty"`
+	Viewers    sketch           `json:"viewers,omitempty"` // salted with the video's id
 	Experience model.Experience `json:"experience,omitzero"`
 }
 
@@ -133,7 +132,7 @@ func (b *batch) addCounts(p place, d *day, e model.Event) error {
 	d.Startups = sum(d.Startups, 0, c.Startups)
 	d.Stalls += uint64(c.Stalls)
 	d.Experience.Add(c.Experience)
-	if c.WatchMS == nil { // from an edge of an earlier release
+	if c.WatchMS == nil { // an edge of 0.3 or older had it in its outbox
 		lengths, err := b.lengths(e.Video)
 		if err != nil {
 			return err

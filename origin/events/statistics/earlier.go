@@ -12,8 +12,8 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-// Earlier releases write only the rows of type day. Import adds them to the rollups after an upgrade, and again after a
-// rollback and another upgrade.
+// Earlier releases write only the rows of type day. Import adds them to the rollups after an upgrade, also if it
+// follows a rollback to such a release.
 
 const (
 	// importedKey has the last day on which the rollups were known to be complete.

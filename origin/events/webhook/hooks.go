@@ -53,7 +53,7 @@ type Webhook struct {
 	Reason      string            `json:"reason,omitempty"` // why it was switched off
 	PublicKey   string            `json:"public_key"`       // for ed25519 signatures
 	CreatedAt   time.Time         `json:"created_at"`
-	// CreatedBy is who chose its address, or renewed it. It is empty for webhooks of the previous release.
+	// CreatedBy is who chose its address, or renewed it. It is empty for webhooks of an early release.
 	CreatedBy string `json:"created_by,omitempty"`
 	// ExpiresAt is when the key that made it expires. The webhook is disabled then.
 	ExpiresAt time.Time `json:"expires_at,omitzero"`

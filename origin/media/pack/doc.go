@@ -20,8 +20,7 @@
 //     serves the VOD playlist. RFC 8216bis, 6.2.1 forbids that change, but players only look at the end tag.
 //   - The master playlist states the renditions' bit rate limits instead of measured rates, because the first seconds
 //     may be a still title.
-//   - Edges serve the old list while they load a longer one, without deciding sessions again. Older edges wait for the
-//     complete video.
+//   - Edges serve the old list while they load a longer one, without deciding sessions again.
 //   - If the rest fails, the beginning gets an end tag. A retry continues it; another file replaces it.
 //
 // Previews wait for the whole video.

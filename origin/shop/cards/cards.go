@@ -126,7 +126,7 @@ const (
 	accountRow      = "account"
 	optionsRow      = "options"
 	saleRows        = "sale/"
-	newSaleRows     = "sale2/" // release 0.5 ignores them, and so does not sell on terms that it would misread
+	newSaleRows     = "sale2/" // those with Terms.hasNewTerms
 	orderRows       = "order/"
 	problemRows     = "problem/"
 	triggerRows     = "trigger/"

@@ -19,7 +19,7 @@ type subscription struct {
 	entitlement.Subscription
 	ID          string                `json:"id"`
 	Schedule    string                `json:"schedule,omitempty"`
-	State       model.MembershipState `json:"state"`                 // release 0.5 reads it instead of Status
+	State       model.MembershipState `json:"state,omitempty"`       // only for inferFacts
 	Invoice     string                `json:"invoice"`               // the last paid one
 	IsRenewal   bool                  `json:"is_renewal,omitempty"`  // that invoice is not the first
 	InvoiceURL  string                `json:"invoice_url,omitempty"` // of one that is open

@@ -38,7 +38,7 @@ type Terms struct {
 	PassCodes bool `json:"pass_codes,omitempty"`
 }
 
-// hasNewTerms reports whether release 0.5 would sell on other terms than these.
+// hasNewTerms reports whether the sale is stored under newSaleRows.
 func (t Terms) hasNewTerms() bool { return t.TaxOnTop || t.TrialDays > 0 || t.PassCodes }
 
 // Sale is a price of a pass. It sells until it is ended, as long as the collection has passes left.

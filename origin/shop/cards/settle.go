@@ -115,7 +115,6 @@ func (s *Service) leaveBehind(o order) error {
 
 	if o.Subscription.Runs() {
 		o.Subscription.Status = entitlement.Canceled
-		o.Subscription.State = model.MembershipEnded
 	}
 	o.HasFacts, o.IsLeftBehind = true, true
 	o.Unapplied = true

@@ -68,9 +68,7 @@ func (st *settlement) readMembership(ctx context.Context) error {
 
 	st.noteSubscription(st.session.Subscription.Value, found)
 	st.notePlan(st.session.Subscription.Value.Items.Data)
-	err := st.readBill(ctx, found.newest)
-	o.Subscription.State = o.Subscription.Standing(st.api.Now()).State
-	return err
+	return st.readBill(ctx, found.newest)
 }
 
 func (st *settlement) noteSubscription(current stripe.Subscription, found invoices) {

@@ -9,7 +9,7 @@ import (
 	"github.com/streamgate/streamgate/internal/security/passkey"
 )
 
-// storedChange is a change in data format 4, which has flags for its phase. Release 0.4 can finish it.
+// storedChange is a change in data format 4, which has flags for its phase.
 type storedChange struct {
 	Seq         int          `json:"seq"`
 	Kind        string       `json:"kind"`
@@ -25,7 +25,7 @@ type storedChange struct {
 	Burnt       bool         `json:"burnt,omitempty"`
 	Kept        bool         `json:"kept,omitempty"`
 
-	// Release 0.4 ignores the rest.
+	// Release 0.4 stored none of the rest.
 	AskedAt time.Time `json:"asked_at,omitzero"`
 	ByList  bool      `json:"by_list,omitempty"`
 	ByTeam  bool      `json:"by_team,omitempty"`

@@ -28,7 +28,7 @@ type pass struct {
 	Lasts   int64 `json:"lasts_seconds,omitempty"` // from its minting; 0 for ever
 	Foreign bool  `json:"foreign,omitempty"`       // minted by somebody else, such as a sale
 	Counted bool  `json:"counted,omitempty"`       // by the free sale that it was ordered from
-	// Until replaces Lasts, however late the pass is minted. Release 0.4 knows only Lasts.
+	// Until replaces Lasts, however late the pass is minted.
 	Until time.Time `json:"until,omitzero"`
 	// AskedAt is when its minting was last asked for; zero if release 0.4 has stored it.
 	AskedAt time.Time `json:"asked_at,omitzero"`

@@ -47,7 +47,7 @@ type order struct {
 	// Readdressed is set if its address comes from a request without its name. Emails then omit the name, because that
 	// caller may have chosen a mailbox of its own.
 	Readdressed bool `json:"readdressed,omitempty"`
-	// Language is that of its emails; empty if it is not known. Release 0.5 drops it.
+	// Language is that of its emails; empty if it is not known.
 	Language locale.Language `json:"language,omitempty"`
 
 	byCard bool // it has paidTerms

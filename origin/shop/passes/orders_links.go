@@ -206,7 +206,7 @@ func (c *collection) hasLapsed(o *order) bool {
 func (o *order) isOverAt(now time.Time) bool { return !o.PaidUntil.IsZero() && !o.PaidUntil.After(now) }
 
 // setAside returns the records that keep a cancelled order under a key that no id leads to. The id then names only the
-// new order, so a second refund takes back the right pass, in older releases too. Needs s.mu.
+// new order, so a second refund takes back the right pass. Needs s.mu.
 func (c *collection) setAside(o order) ([]record, error) {
 	if c.statusOf(&o).Phase == PhaseNotBurnt {
 		return nil, fault.New("origin/shop/passes", fault.Conflict,

@@ -11,19 +11,17 @@ import (
 	"github.com/streamgate/streamgate/internal/security/passkey"
 )
 
-// Config.Records has what an older release would misread in Config.Store. A key is the address of the collection,
+// Config.Records has all but the collections and first gifts of Config.Store. A key is the address of the collection,
 // one of these kinds, and an id. Paid terms sort before their orders, and those before their passes.
 const (
-	validityRow = 'c'
-	profileRow  = 'd'
-	paidRow     = 'k'
-	orderRow    = 'o'
-	passRow     = 'p'
-	recoveryRow = 'r'
-	saleRow     = 's'
-	// tokenSaleRow is a kind that release 0.4 skips. It would take such a sale for one with a price in wei.
-	tokenSaleRow = 't'
-	// Release 0.5 skips these two, and takes an email account for a passkey that is lost.
+	validityRow     = 'c'
+	profileRow      = 'd'
+	paidRow         = 'k'
+	orderRow        = 'o'
+	passRow         = 'p'
+	recoveryRow     = 'r'
+	saleRow         = 's'
+	tokenSaleRow    = 't'
 	emailAccountRow = 'a'
 	emailLoginRow   = 'e'
 )

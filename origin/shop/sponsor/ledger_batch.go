@@ -7,7 +7,7 @@ import (
 )
 
 // A batch is one payment for several jobs, its parts. Its record names them, so that each part finds the payment after
-// a restart, and is reopened after a reorg. Release 0.4 finishes such a record like any other, but ignores its parts.
+// a restart, and is reopened after a reorg.
 
 // AwaitBatches waits for the batches that a job is a part of, and returns the outcomes of those that are mined. The
 // errors are those of Await.

@@ -74,7 +74,7 @@ type videoJSON struct {
 	creatorDetails
 }
 
-// creatorDetails is what the creator says about the video. Older releases ignore it.
+// creatorDetails is what the creator says about the video.
 type creatorDetails struct {
 	model.PublicDetails
 	ExternalID string            `json:"external_id,omitempty"`
