@@ -44,7 +44,7 @@ groups:
       - test-browser-risks
       - test-mail
       - test-install
-      - test-upgrade-previous
+      - test-upgrade
 
   - name: test-all
     about: the first two tiers, with time limits
@@ -73,6 +73,10 @@ groups:
   - name: test-live
     about: "live shows: encoders, players, faults and the recording"
     includes: [test-live-cluster, test-live-players]
+
+  - name: test-upgrade
+    about: test-fixtures and test-upgrade-previous
+    includes: [test-fixtures, test-upgrade-previous]
 
   - name: test-accidents
     about: "one server's first year: wrong clocks, damaged files, restores, a twin and new addresses; PGO=off"
@@ -159,12 +163,20 @@ suites:
     run: test/faults/payments/short.sh
 
   - name: test-upgrade-previous
-    about: upgrade a cluster of the previous release node by node under load
+    about: upgrade a cluster of the previous release under viewers, node by node and by a rollout that is undone
     tier: test-all
     needs: [setup, build]
     machine: idle
     all_cores: true
-    run: FROM=previous go test -vet=off -json -parallel 4 -timeout 30m -count=1 ./test/release/upgrade
+    run: go test -vet=off -json -parallel 4 -timeout 30m -count=1 -skip TestMigration ./test/release/upgrade
+
+  - name: test-fixtures
+    about: the saved data of every release opens whole from its folder, its backup and PostgreSQL; RUN=/0.4
+    tier: test-all
+    needs: [setup, build-pages]
+    machine: shared
+    all_cores: true
+    run: test/release/fixtures/run.sh -json -run "$RUN"
 
   - name: test-main
     about: "the main job end to end: upload, play, revoke, restore, fail over"
@@ -368,15 +380,6 @@ suites:
     needs: [setup, build]
     run: test/faults/networks/run.sh
 
-  - name: test-upgrade
-    about: test-upgrade-previous from each older release
-    tier: test-all
-    needs: [setup, build]
-    machine: idle
-    all_cores: true
-    each: deploy/release.sh older
-    run: FROM=$EACH go test -vet=off -json -parallel 4 -timeout 30m -count=1 ./test/release/upgrade
-
   - name: test-shop-model
     about: N=2000 random histories of two years of sales by card, starting with SEED, against an independent ledger; seven planted faults
     tier: test-all
@@ -563,20 +566,15 @@ suites:
 
   # The rest of test-release.
 
-  - name: upgrade-drill
-    about: data of all releases in this one and back, embedded and in PostgreSQL; `streamgate migrate`, killed at every step
+  - name: test-migrate
+    about: "`streamgate migrate` into PostgreSQL and a real S3 server under load, also killed at every step"
     tier: test-release
     needs: [setup, build]
     once: true
     run: |
       S3_SERVER=$(test/harness/s3test/install.sh)
-      export S3_SERVER DRILL=1
-      drill() { go test -vet=off -timeout 30m -count=1 -v ./test/release/upgrade -run "$1"; }
-      drill 'TestDataOfThe|TestDatabaseThat|TestKilledMove|TestABackupWith|TestTheChecklist|TestEmailAccount'
-      FROM=0.4 drill TestEmailAccountWorksAtOlderEdges
-      for release in $(deploy/release.sh older); do
-        [ $release = 0.1 ] || FROM=$release drill 'TestDataOfThe|TestDatabaseThat'
-      done
+      export S3_SERVER
+      go test -vet=off -timeout 30m -count=1 -v -run TestMigration ./test/release/upgrade
 
   - name: test-packages
     about: install, start, upgrade and remove every package and image of this machine's architecture; FLAGS
@@ -753,6 +751,12 @@ suites:
     once: true
     run: SOAK=${T:-10m} go test -count=1 -timeout 0 -v ./test/faults/soak
 
+  - name: properties
+    about: the property tests with new seeds, N=1000 cases each; SEED=n repeats a run
+    tier: test-release
+    once: true
+    run: test/runner/properties.sh
+
   - name: fuzz
     about: run every fuzz target for T=60s, which takes two hours; ONLY=chain/login/siwe for some of them
     tier: test-release
@@ -818,9 +822,9 @@ benchmarks:
     run: test/bench/run.sh home $FLAGS
 
   - name: bench-edge
-    about: "CPU time per byte, compared with release 0.2, nginx, Caddy and bare quic-go; quick: PLAIN=yes FLAGS=\"-only gated,nginx -lines 1m:200 -conns 200 -rounds 1\""
+    about: "CPU time per byte, compared with the previous release, nginx, Caddy and bare quic-go; quick: PLAIN=yes FLAGS=\"-only gated,nginx -lines 1m:200 -conns 200 -rounds 1\""
     needs: [setup, build]
-    run: test/bench/edge/run.sh $FLAGS
+    run: AGAINST=${AGAINST-previous} test/bench/edge/run.sh $FLAGS
 
   - name: bench-edge-previous
     about: the same against the previous release alone, in 3 minutes; AGAINST=COMMIT, FLAGS
@@ -898,10 +902,10 @@ benchmarks:
     run: go test -vet=off -count=1 -parallel 4 -timeout 30m ./test/faults/payments -run '^$' -bench "Claims$RUN" -benchtime 1x $FLAGS
 
   - name: bench-idle
-    about: provider calls of a quiet site beside release 0.5, and the first viewer's wait; 42 minutes; FLAGS="-idle 5m"
+    about: provider calls of a quiet site beside the previous release, and the first viewer's wait; 42 minutes; FLAGS="-idle 5m"
     needs: [setup, setup-contracts, build]
     run: |
-      previous=$(test/release/upgrade/build.sh 0.5)
+      previous=$(test/release/upgrade/build.sh previous)
       go test -vet=off -count=1 -timeout 90m ./test/faults/payments -run '^$' -bench Idle -benchtime 1x -previous "$previous" $FLAGS
 
   - name: bench-members

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# build.sh RELEASE [VARIANT]: builds streamgate at a release (0.4, previous) or a commit, unless the
+# build.sh RELEASE [VARIANT]: builds streamgate at the previous release ("previous") or at a commit, unless the
 # machine's cache has it, and prints the path of the binary. The caller selects a variant with
 # GOFLAGS; its name keeps it apart from the plain build.
 set -euo pipefail

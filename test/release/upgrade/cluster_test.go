@@ -1,12 +1,12 @@
 package upgrade
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
-	"os"
 	"path/filepath"
 	"syscall"
 	"testing"
@@ -45,10 +45,6 @@ func start(t *testing.T, was, now build) *site {
 	t.Helper()
 	s := &site{was: was, now: now, dir: t.TempDir(), started: time.Now().UTC().Truncate(24 * time.Hour)}
 	s.place(t, was)
-	chain := filepath.Join(filepath.Dir(now.path), "streamgate-devchain")
-	if err := os.Symlink(chain, filepath.Join(s.dir, "streamgate-devchain")); err != nil {
-		t.Fatal(err)
-	}
 	files := []string{s.film(t, "gated.mp4", 24), s.film(t, "public.mp4", 25)}
 	var err error
 	if s.Cluster, err = harness.StartBinary(filepath.Join(s.dir, "streamgate"), files...); err != nil {
@@ -60,10 +56,8 @@ func start(t *testing.T, was, now build) *site {
 		}
 	})
 	s.watcher = s.AddNode(t, watcherName, "origin-1", model.WatcherRole)
+	s.Admin[watcherName] = s.watcher.AdminURL
 	s.Configure(t, "origin-1", func(c harness.Settings) { c["roles"] = []model.Role{model.OriginRole} })
-	if was.name != firstRelease {
-		s.allowWebhooks(t)
-	}
 	s.run(t, "origin-1", was)
 	s.gated, s.public = s.Videos[0], s.Videos[1]
 	s.season, s.guest, s.nobody = newWallet(t, "season"), newWallet(t, "guest"), newWallet(t, "nobody")
@@ -92,43 +86,29 @@ func (s *site) settle(t *testing.T) {
 func newWallet(t *testing.T, name string) harness.Wallet {
 	t.Helper()
 	w, err := viewer.NewWallet(name)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return w
 }
 
 func (s *site) gate(t *testing.T, video, rule string) {
 	t.Helper()
-	if err := s.SetGate(t.Context(), model.VideoID(video), json.RawMessage(rule)); err != nil {
-		t.Fatal(err)
-	}
+	must(t, s.SetGate(t.Context(), model.VideoID(video), json.RawMessage(rule)))
 }
 
 // seasonPasses deploys a second contract and mints its passes.
 func (s *site) seasonPasses(t *testing.T) string {
 	t.Helper()
 	k, err := operator.KeyFromHex(s.Wallet(t, "alice").Key)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	op, err := operator.New(t.Context(), s.RPC, k)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	defer op.Close()
 	contract, err := op.DeployAccessPass(t.Context(), "Season", "SEASON")
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	for i, w := range []harness.Wallet{s.season, s.guest} {
 		holder, err := evm.ParseAddress(w.Address)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if err := op.Mint(t.Context(), contract, holder, fmt.Sprint(i+1)); err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
+		must(t, op.Mint(t.Context(), contract, holder, fmt.Sprint(i+1)))
 	}
 	return evm.Checksum(contract)
 }
@@ -154,30 +134,27 @@ func (s *site) run(t *testing.T, node string, b build) time.Duration {
 	began := time.Now()
 	if node != watcherName {
 		s.Signal(t, node, syscall.SIGTERM)
-	} else if err := errors.Join(s.watcher.Stop(), s.watcher.Start()); err != nil {
-		t.Fatal(err)
+	} else {
+		must(t, errors.Join(s.watcher.Stop(), s.watcher.Start()))
 	}
 	wait.Eventually(t, node+" runs "+b.name, func(ctx context.Context) error {
 		if syscall.Kill(old, 0) == nil {
 			return fmt.Errorf("process %d still runs", old)
 		}
-		if err := s.Served(ctx, s.url(node)+"/readyz"); err != nil {
-			return err
-		}
-		pid := s.pid(t, node)
-		placed, err := os.Stat(filepath.Join(s.dir, "streamgate"))
-		if err != nil {
-			return err
-		}
-		running, err := os.Stat(fmt.Sprintf("/proc/%d/exe", pid))
-		if err == nil && !os.SameFile(placed, running) {
-			err = fmt.Errorf("process %d runs another build", pid)
-		}
-		return err
+		return errors.Join(s.Served(ctx, s.url(node)+"/readyz"), s.runs(ctx, node, b))
 	})
 	away := time.Since(began)
 	s.findOrigin(t)
 	return away
+}
+
+// runs returns nil if a node reports the version of a build.
+func (s *site) runs(ctx context.Context, node string, b build) error {
+	metrics, err := s.Viewer().Fetch(ctx, s.Admin[node]+"/metrics")
+	if err == nil && !bytes.Contains(metrics, fmt.Appendf(nil, "version=%q", b.version)) {
+		err = fmt.Errorf("no metric has the version %s", b.version)
+	}
+	return err
 }
 
 // findOrigin waits until an origin answers each edge.

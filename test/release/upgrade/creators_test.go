@@ -39,12 +39,12 @@ type creators struct {
 func (s *site) creators(t *testing.T) *creators {
 	t.Helper()
 	film, err := os.ReadFile(filepath.Join(s.dir, "public.mp4"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	c := &creators{site: s, film: film}
-	resp := s.tus(t, http.MethodPost, "/v1/uploads", nil, "Upload-Length", strconv.Itoa(len(film)))
-	c.path, c.video = resp.Header.Get("Location"), resp.Header.Get(client.VideoHeader)
+	must(t, err)
+	c := &creators{site: s, film: film, path: "/v1/uploads"}
+	_, created, err := c.ask(t.Context(), http.MethodPost, nil)
+	must(t, err)
+	c.path, c.video = created.Get("Location"), created.Get(client.VideoHeader)
+
 	ctx, stop := context.WithCancel(t.Context())
 	var all sync.WaitGroup
 	api := s.Creator(t)
@@ -125,6 +125,9 @@ func (c *creators) ask(ctx context.Context, method string, body []byte) (int, ht
 		"Content-Type": "application/offset+octet-stream", "Upload-Offset": strconv.Itoa(c.offset)} {
 		req.Header.Set(name, value)
 	}
+	if method == http.MethodPost {
+		req.Header.Set("Upload-Length", strconv.Itoa(len(c.film)))
+	}
 	resp, err := c.HTTP().Do(req)
 	if err != nil {
 		return 0, nil, err
@@ -143,9 +146,7 @@ func (c *creators) check(t *testing.T) {
 			Series []struct{ Title string }
 			Next   string `json:"next_page_token"`
 		}
-		if err := c.Creator(t).Call(t.Context(), http.MethodGet, "/v1/series?page_token="+url.QueryEscape(token), nil, &page); err != nil {
-			t.Fatal(err)
-		}
+		must(t, c.Creator(t).Call(t.Context(), http.MethodGet, "/v1/series?page_token="+url.QueryEscape(token), nil, &page))
 		for _, one := range page.Series {
 			there[one.Title] = true
 		}
@@ -158,10 +159,10 @@ func (c *creators) check(t *testing.T) {
 			t.Errorf("%s was acknowledged, and is lost", title)
 		}
 	}
-	if err := c.resume(t.Context(), t); err != nil {
-		t.Fatal(err)
-	}
+	must(t, c.resume(t.Context(), t))
 	t.Logf("%d series and %d bytes of an upload were acknowledged", len(c.series), c.offset)
-	rest := &stored{upload: c.path, video: c.video, file: c.film}
-	rest.finishFrom(t, c.site, c.offset)
+
+	_, _, err := c.ask(t.Context(), http.MethodPatch, c.film[c.offset:])
+	must(t, err)
+	c.AwaitAV1(t, c.video, "") // it is packaged
 }

@@ -1,15 +1,11 @@
 package upgrade
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
-	"os"
-	"path/filepath"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -17,37 +13,25 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 
-	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/receipt"
-	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
-// stored is the data of the cluster before the first upgrade.
+// stored is the data of the cluster before an upgrade.
 type stored struct {
 	videos map[string]model.Video
 	audit  int               // lines
-	upload string            // path of an unfinished upload
-	file   []byte            // its content
-	video  string            // its video
 	lines  map[string]string // receipts by edge
 }
 
-// store records the existing data and starts an upload.
+// store records the existing data.
 func (s *site) store(t *testing.T) *stored {
 	t.Helper()
-	file, err := os.ReadFile(filepath.Join(s.dir, "public.mp4"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	st := &stored{videos: s.videos(t), audit: len(s.audit(t)), file: file, lines: map[string]string{}}
+	st := &stored{videos: s.videos(t), audit: len(s.audit(t)), lines: map[string]string{}}
 	for _, node := range []string{"edge-1", "edge-2"} {
 		st.lines[node] = s.receipts(t, node)
 	}
-	resp := s.tus(t, http.MethodPost, "/v1/uploads", nil, "Upload-Length", strconv.Itoa(len(file)))
-	st.upload, st.video = resp.Header.Get("Location"), resp.Header.Get(client.VideoHeader)
-	s.tus(t, http.MethodPatch, st.upload, file[:len(file)/2], "Upload-Offset", "0")
 	return st
 }
 
@@ -71,63 +55,15 @@ func (st *stored) check(t *testing.T, s *site) {
 	}
 }
 
-// finish sends the rest of the upload and waits until its video is packaged.
-func (st *stored) finish(t *testing.T, s *site) {
-	t.Helper()
-	st.finishFrom(t, s, len(st.file)/2)
-}
-
-func (st *stored) finishFrom(t *testing.T, s *site, offset int) {
-	t.Helper()
-	s.tus(t, http.MethodPatch, st.upload, st.file[offset:], "Upload-Offset", strconv.Itoa(offset))
-	wait.Eventually(t, "the video of the upload is packaged", func(ctx context.Context) error {
-		var p struct{ State, Reason string }
-		err := s.Creator(t).Call(ctx, http.MethodGet, "/v1/videos/"+st.video+"/progress", nil, &p)
-		if err == nil && p.State != string(model.Packaged) {
-			err = fmt.Errorf("state %s %s", p.State, p.Reason)
-		}
-		return err
-	})
-}
-
-// tus sends a tus request, which must succeed. Headers come in pairs.
-func (s *site) tus(t *testing.T, method, path string, body []byte, headers ...string) *http.Response {
-	t.Helper()
-	if !strings.HasPrefix(path, "https://") {
-		path = s.Origin + path
-	}
-	req, err := http.NewRequestWithContext(t.Context(), method, path, bytes.NewReader(body))
-	if err != nil {
-		t.Fatal(err)
-	}
-	req.Header.Set("Authorization", "Bearer "+s.AdminToken)
-	req.Header.Set("Tus-Resumable", "1.0.0")
-	req.Header.Set("Content-Type", "application/offset+octet-stream")
-	for i := 0; i < len(headers); i += 2 {
-		req.Header.Set(headers[i], headers[i+1])
-	}
-	resp, err := s.HTTP().Do(req)
-	if err != nil {
-		t.Fatal(err)
-	}
-	a, err := harness.ReadAnswer(resp)
-	if err != nil || a.Status >= http.StatusMultipleChoices {
-		t.Fatalf("%s %s: %d %s %v", method, path, a.Status, a.Detail, err)
-	}
-	return resp
-}
-
 // videos returns the stored videos without the fields that change with the owner.
 func (s *site) videos(t *testing.T) map[string]model.Video {
 	t.Helper()
 	out := map[string]model.Video{}
 	for _, id := range s.Videos {
 		var v model.Video
-		if err := s.Creator(t).Call(t.Context(), http.MethodGet, "/v1/videos/"+id, nil, &v); err != nil {
-			t.Fatal(err)
-		}
+		must(t, s.Creator(t).Call(t.Context(), http.MethodGet, "/v1/videos/"+id, nil, &v))
 		v.Epoch, v.Version, v.UpdatedAt = 0, 0, time.Time{}
-		v.WatchURL, v.Playable = "", false // not stored; the first release does not send them
+		v.WatchURL, v.Playable = "", false // not stored
 		out[id] = v
 	}
 	return out
@@ -137,9 +73,7 @@ func (s *site) videos(t *testing.T) map[string]model.Video {
 func (s *site) audit(t *testing.T) []json.RawMessage {
 	t.Helper()
 	var page struct{ Lines []json.RawMessage }
-	if err := s.Creator(t).Call(t.Context(), http.MethodGet, "/v1/audit?page_size=200", nil, &page); err != nil {
-		t.Fatal(err)
-	}
+	must(t, s.Creator(t).Call(t.Context(), http.MethodGet, "/v1/audit?page_size=200", nil, &page))
 	return page.Lines
 }
 

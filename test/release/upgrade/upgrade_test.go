@@ -4,12 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net/http"
 	"sync"
 	"testing"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/tier"
 	"github.com/streamgate/streamgate/test/harness/wait"
@@ -26,7 +24,7 @@ func TestUpgradeWithTheOriginFirstDoesNotInterruptViewers(t *testing.T) {
 	upgrade(t, []string{"origin-1", watcherName, "edge-2", "edge-1"}, "edge-1")
 }
 
-// upgrade takes a cluster from the older release to the new build, node by node in the given
+// upgrade takes a cluster from the previous release to the new build, node by node in the given
 // order, then moves one node back and forth. Everything is checked after each step.
 func upgrade(t *testing.T, order []string, back string) {
 	was, now := builds(t)
@@ -49,45 +47,6 @@ func upgrade(t *testing.T, order []string, back string) {
 	}
 	step(back, was)
 	step(back, now)
-	stored.finish(t, s)
-	audience.leave()
-	s.finish(t, kept)
-}
-
-// finish finishes the upgrade. Afterwards, tokens of the first release are refused. Those of later
-// releases, and new ones, are accepted everywhere.
-func (s *site) finish(t *testing.T, kept proofs) {
-	t.Helper()
-	if err := s.Creator(t).Call(t.Context(), http.MethodPost, "/v1/cluster:finishUpgrade", nil, nil); err != nil {
-		t.Fatal(err)
-	}
-	if s.was.name != firstRelease {
-		s.check(t, kept)
-		return
-	}
-	for _, edge := range s.Edges {
-		wait.Eventually(t, edge+" knows that the upgrade is finished", func(ctx context.Context) error {
-			if _, err := s.Open(t, edge, kept.login, s.gated); fault.KindOf(err) != fault.Unauthorized {
-				return fmt.Errorf("a login of the first release: %v", err)
-			}
-			return nil
-		})
-		said := kept.show(t, s, edge)
-		if said["ticket"] == nil {
-			t.Errorf("%s accepts a ticket of the first release", edge)
-		}
-		kept.checkOver(t, s, edge)
-	}
-	fresh := s.proofs(t, s.Edges[0], s.season)
-	fresh.checkReceipt(t, s, "issued after the upgrade")
-	for _, edge := range s.Edges {
-		for what, err := range fresh.show(t, s, edge) {
-			if err != nil {
-				t.Errorf("%s issued after the upgrade, at %s: %v", what, edge, err)
-			}
-		}
-	}
-	s.checkRevocation(t)
 }
 
 // audience are the viewers that watch, or try to, all the time.
@@ -102,13 +61,9 @@ func (s *site) audience(t *testing.T) *audience {
 	a := &audience{}
 	for i, edge := range s.Edges {
 		gated, err := s.Open(t, edge, s.Login(t, edge, s.season), s.gated)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		public, err := s.Open(t, edge, "", s.public)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 		for name, session := range map[string]harness.Session{"gated": gated, "public": public} {
 			a.viewers = append(a.viewers, &player{site: s, name: fmt.Sprintf("%s-%d", name, i+1), session: session, edge: i, seen: time.Now()})
 		}

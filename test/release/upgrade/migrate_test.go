@@ -3,11 +3,13 @@ package upgrade
 import (
 	"bytes"
 	"context"
+	"crypto/sha256"
 	"encoding/json"
 	"fmt"
 	"net/http"
 	"os"
 	"os/exec"
+	"path"
 	"path/filepath"
 	"strings"
 	"syscall"
@@ -16,6 +18,8 @@ import (
 
 	"github.com/streamgate/streamgate/origin/transfer/migrate"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/pgtest"
+	"github.com/streamgate/streamgate/test/harness/s3test"
 	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
@@ -25,14 +29,31 @@ const (
 	slowly = 2 * time.Millisecond
 	// lookEvery is how often the test looks how far the move is.
 	lookEvery = 2 * time.Millisecond
+	// awayTime is how long viewers may wait while the origin starts again. It takes a second or two.
+	awayTime = 10 * time.Second
 	// deadTime is how long an origin may be away after it was killed: until it is started again, and its lease has run out.
 	deadTime = 15 * time.Second
 )
 
-func TestKilledMoveLosesNothingAndGoesOn(t *testing.T) {
-	now := drill(t)
+func TestMigrationTurnsNoViewerAway(t *testing.T) {
+	now := buildUnderTest(t)
 	s := start(t, now, now)
-	before := s.inventory(t)
+	args := s.moveArgs(t, 0)
+	audience := s.audience(t)
+	stopArrivals := s.newcomers(t)
+
+	s.run(t, "origin-1", now)
+	output(t, now.path, args...)
+	s.findOrigin(t)
+
+	stopArrivals()
+	audience.check(t, "migrate", awayTime)
+}
+
+func TestMigrationThatIsKilledLosesNothing(t *testing.T) {
+	now := buildUnderTest(t)
+	s := start(t, now, now)
+	before := s.everything(t)
 	args := s.moveArgs(t, slowly)
 	creators := s.creators(t)
 	audience := s.audience(t)
@@ -47,9 +68,7 @@ func TestKilledMoveLosesNothingAndGoesOn(t *testing.T) {
 		kill("copying: " + step)
 	}
 	s.awaitStep(t, migrate.Rows)
-	if err := command.Process.Kill(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, command.Process.Kill())
 	_ = command.Wait() // it was killed
 	t.Log("killed: the command")
 	command = s.begin(t, args)
@@ -69,16 +88,48 @@ func TestKilledMoveLosesNothingAndGoesOn(t *testing.T) {
 	creators.check(t)
 	audience.check(t, "killed moves", deadTime)
 	audience.leave()
-	after := s.inventory(t)
-	for id, was := range before.content {
-		if after.content[id] != was {
-			t.Errorf("viewers get other content of video %s", id)
-		}
+	if s.everything(t) != before {
+		t.Error("viewers get other content")
 	}
 	config, err := os.ReadFile(filepath.Join(s.Data, "origin-1.yaml"))
 	if err != nil || !strings.Contains(string(config), "database_file") {
 		t.Errorf("the configuration does not name the database (%v)", err)
 	}
+}
+
+// everything returns the hash of all segments of both videos.
+func (s *site) everything(t *testing.T) (hash [sha256.Size]byte) {
+	t.Helper()
+	for _, video := range s.Videos {
+		session := s.AwaitPlayback(t, s.Edges[0], s.login, video)
+		playlists, err := s.Viewer().Renditions(t.Context(), session)
+		must(t, err)
+
+		for _, playlist := range playlists {
+			if strings.HasPrefix(playlist, "https://") {
+				continue // the same at another edge
+			}
+			file, err := s.Viewer().Save(t.Context(), session, path.Dir(playlist))
+			must(t, err)
+			hash = sha256.Sum256(append(file, hash[:]...))
+		}
+	}
+	return hash
+}
+
+// moveArgs starts PostgreSQL and an S3 server, and returns the command that moves the origin there. By slows them down.
+func (s *site) moveArgs(t *testing.T, by time.Duration) []string {
+	t.Helper()
+	link := pgtest.Start(t).NewLink(t)
+	link.Slow(by)
+	database := filepath.Join(s.dir, "database")
+	must(t, os.WriteFile(database, []byte(link.URL), 0o600))
+	server := s3test.Start(t)
+	bucket := server.Through(t, server.Bucket(t), func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+		time.Sleep(10 * by)
+		next.ServeHTTP(w, r)
+	})
+	return []string{"migrate", "--config", filepath.Join(s.Data, "origin-1.yaml"), "--database-file", database, "--content", bucket, "--credentials-file", server.Credentials}
 }
 
 // begin starts a command, whose output is in Stdout.
@@ -87,9 +138,7 @@ func (s *site) begin(t *testing.T, args []string) *exec.Cmd {
 	cmd := exec.CommandContext(t.Context(), s.now.path, args...)
 	out := &bytes.Buffer{}
 	cmd.Stdout, cmd.Stderr = out, out
-	if err := cmd.Start(); err != nil {
-		t.Fatal(err)
-	}
+	must(t, cmd.Start())
 	return cmd
 }
 

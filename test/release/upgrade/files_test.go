@@ -12,8 +12,8 @@ import (
 	"github.com/streamgate/streamgate/test/harness"
 )
 
-// fixtures has the films and programs of all clusters, which get hard links to them.
-var fixtures struct {
+// shared has the films and programs of all clusters, which get hard links to them.
+var shared struct {
 	mu  sync.Mutex // guards the files in dir
 	dir string
 }
@@ -25,36 +25,32 @@ func TestMain(m *testing.M) {
 	}
 	defer os.RemoveAll(dir)
 
-	fixtures.dir = dir
+	shared.dir = dir
 	m.Run()
 }
 
-// linkFixture links a fixture to a path. The first call for a name creates its file.
-func linkFixture(t *testing.T, name, path string, create func(file string)) {
+// linkShared links a shared file to a path. The first call for a name creates its file.
+func linkShared(t *testing.T, name, path string, create func(file string)) {
 	t.Helper()
-	fixtures.mu.Lock()
-	defer fixtures.mu.Unlock()
+	shared.mu.Lock()
+	defer shared.mu.Unlock()
 
-	file := filepath.Join(fixtures.dir, url.PathEscape(name))
+	file := filepath.Join(shared.dir, url.PathEscape(name))
 	if _, err := os.Stat(file); err != nil {
 		create(file)
 	}
-	if err := os.Link(file, path); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.Link(file, path))
 }
 
 // film puts a film into the site's folder, and returns its path.
 func (s *site) film(t *testing.T, name string, frameRate int) string {
 	t.Helper()
 	path := filepath.Join(s.dir, name)
-	linkFixture(t, name, path, func(file string) {
+	linkShared(t, name, path, func(file string) {
 		picture := fmt.Sprintf("testsrc2=size=320x180:rate=%d:duration=12", frameRate)
 		err := harness.FFmpeg(t.Context(), "-f", "lavfi", "-i", picture,
 			"-c:v", "libx264", "-preset", "ultrafast", "-pix_fmt", "yuv420p", file)
-		if err != nil {
-			t.Fatal(err)
-		}
+		must(t, err)
 	})
 	return path
 }
@@ -64,9 +60,7 @@ func (s *site) place(t *testing.T, b build) {
 	t.Helper()
 	next := filepath.Join(t.TempDir(), "streamgate")
 	// If this process wrote the copy, the children of parallel tests could inherit it open (ETXTBSY).
-	linkFixture(t, b.name, next, func(file string) { output(t, "cp", b.path, file) })
+	linkShared(t, b.name, next, func(file string) { output(t, "cp", b.path, file) })
 
-	if err := os.Rename(next, filepath.Join(s.dir, "streamgate")); err != nil {
-		t.Fatal(err)
-	}
+	must(t, os.Rename(next, filepath.Join(s.dir, "streamgate")))
 }
