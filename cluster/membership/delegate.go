@@ -34,7 +34,7 @@ func (d delegate) update(n *memberlist.Node) {
 		return
 	}
 	if isOutdated(n.Meta) {
-		if d.state.refuse(node) {
+		if d.state.refuse(node, n.Address()) {
 			d.log.Error("node refused: upgrade it, or first upgrade all nodes to the minimum release", zap.String("peer", n.Name),
 				zap.String("version", node.Version), zap.String("minimum", MinimumRelease))
 		}

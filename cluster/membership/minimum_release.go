@@ -1,8 +1,8 @@
 package membership
 
 import (
-	"maps"
 	"regexp"
+	"time"
 
 	"google.golang.org/protobuf/proto"
 
@@ -27,23 +27,28 @@ func isOutdated(meta []byte) bool {
 	return proto.Unmarshal(meta, &m) == nil && m.GetRelease() == 0 && olderVersion.MatchString(m.GetVersion())
 }
 
-// Outdated returns the versions of the running nodes that are older than MinimumRelease. They appear in no view.
+// Outdated returns the versions of the running nodes that are older than MinimumRelease. They count as Gone.
 func (m *Members) Outdated() map[model.NodeName]string {
-	m.state.mu.Lock()
-	defer m.state.mu.Unlock()
-	return maps.Clone(m.state.outdated)
+	versions := map[model.NodeName]string{}
+	for _, g := range m.Gone() {
+		if g.Outdated {
+			versions[g.Name] = g.Version
+		}
+	}
+	return versions
 }
 
 // refuse notes an outdated node, and reports whether that is news.
-func (s *state) refuse(n model.Node) (isNew bool) {
+func (s *state) refuse(n model.Node, addr string) (isNew bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	defer s.signal()
+	if was := s.gone[n.Name]; was.Outdated && was.Incarnation == n.Incarnation {
+		return false
+	}
 
-	isNew = s.outdated[n.Name] != n.Version
-	s.outdated[n.Name] = n.Version
+	s.gone[n.Name] = goneNode{Gone{Node: n, Since: time.Now(), Outdated: true}, addr}
 	delete(s.nodes, n.Name) // it may have been downgraded
 	delete(s.addrs, n.Name)
-	delete(s.gone, n.Name)
-	return isNew
+	s.signal()
+	return true
 }

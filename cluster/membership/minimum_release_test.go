@@ -49,7 +49,7 @@ func TestOutdatedNodeIsInNoViewUntilItIsUpgraded(t *testing.T) {
 	d := delegate{state: m.state, log: zap.NewNop()}
 	expect := func(what string, alive int, outdated string) {
 		t.Helper()
-		if len(m.state.alive()) != alive || m.Outdated()["edge-1"] != outdated {
+		if len(m.state.alive()) != alive || len(m.Gone()) != 1-alive || m.Outdated()["edge-1"] != outdated {
 			t.Errorf("%s: alive %v, outdated %v", what, m.state.alive(), m.Outdated())
 		}
 	}

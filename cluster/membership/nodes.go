@@ -28,28 +28,25 @@ type state struct {
 	addrs  map[model.NodeName]string   // gossip addresses of nodes
 	gone   map[model.NodeName]goneNode // left or died
 	toJoin map[model.NodeName]bool     // restarted, and may know no other node: this one must join it
-
-	outdated map[model.NodeName]string // versions of the nodes that are refused
 }
 
-// goneNode is a node as it was when it left or died.
+// goneNode is a Gone with its gossip address.
 type goneNode struct {
-	addr  string // gossip
-	node  model.Node
-	since time.Time
+	Gone
+	addr string
 }
 
-// Gone is a node that left or died, as it was then.
+// Gone is a node that left or died, as it was then, or one that is refused.
 type Gone struct {
 	model.Node
-	Since time.Time
+	Since    time.Time
+	Outdated bool // it is running, with a release before MinimumRelease
 }
 
 func newState(excluded func(model.Node) bool) *state {
 	return &state{
 		excluded: excluded, dirty: make(chan struct{}, 1), nodes: map[model.NodeName]model.Node{},
 		addrs: map[model.NodeName]string{}, gone: map[model.NodeName]goneNode{}, toJoin: map[model.NodeName]bool{},
-		outdated: map[model.NodeName]string{},
 	}
 }
 
@@ -57,25 +54,26 @@ func (s *state) add(n model.Node, addr string) {
 	s.mu.Lock()
 	old, here := s.nodes[n.Name]
 	before, away := s.gone[n.Name]
-	if here && old.Incarnation != n.Incarnation || away && before.node.Incarnation != n.Incarnation {
+	if here && old.Incarnation != n.Incarnation || away && before.Incarnation != n.Incarnation {
 		s.noteRestart(n.Name)
 	}
 	s.nodes[n.Name], s.addrs[n.Name] = n, addr
 	delete(s.gone, n.Name)
-	delete(s.outdated, n.Name)
 	s.mu.Unlock()
 	s.signal()
 }
 
 func (s *state) remove(name model.NodeName, addr string) {
 	s.mu.Lock()
-	if len(s.gone) < maxGone {
-		s.gone[name] = goneNode{addr, s.nodes[name], time.Now()}
+	if refused := s.gone[name]; refused.Outdated { // it may return upgraded
+		refused.Outdated = false
+		s.gone[name] = refused
+	} else if len(s.gone) < maxGone {
+		s.gone[name] = goneNode{Gone{Node: s.nodes[name], Since: time.Now()}, addr}
 	}
 	delete(s.nodes, name)
 	delete(s.addrs, name)
 	delete(s.toJoin, name)
-	delete(s.outdated, name)
 	s.mu.Unlock()
 	s.signal()
 }
@@ -150,7 +148,7 @@ func (s *state) joinTargets(seeds []string) []string {
 		}
 	}
 	for _, f := range s.gone {
-		if !s.excluded(f.node) && !here[f.addr] && !slices.Contains(out, f.addr) {
+		if !s.excluded(f.Node) && !here[f.addr] && !slices.Contains(out, f.addr) {
 			out = append(out, f.addr)
 		}
 	}
@@ -181,9 +179,9 @@ func (s *state) goneNodes() []Gone {
 	defer s.mu.Unlock()
 	var out []Gone
 	for name, f := range s.gone {
-		if !s.excluded(f.node) {
-			f.node.Name = name // its metadata may never have been readable
-			out = append(out, Gone{f.node, f.since})
+		if !s.excluded(f.Node) {
+			f.Name = name // its metadata may never have been readable
+			out = append(out, f.Gone)
 		}
 	}
 	slices.SortFunc(out, func(a, b Gone) int { return strings.Compare(string(a.Name), string(b.Name)) })

@@ -203,6 +203,11 @@ func TestEachCauseFailsOneCheckAndNamesItsRemedy(t *testing.T) {
 		"one edge is away":  {cause: func(f *facts) { f.lose(time.Minute, edge2) }, notOK: "nodes warning", says: "edge-2 does not answer"},
 		"one edge has gone": {cause: func(f *facts) { f.lose(48*time.Hour, edge2) }},
 		"one edge drains":   {cause: func(f *facts) { f.unready("draining", edge2); f.nodes[edge2].Draining = true }},
+		"one edge is outdated": {notOK: "nodes warning", says: "edge-2 is refused, because it runs version 0.5.0",
+			cause: func(f *facts) {
+				f.lose(48*time.Hour, edge2)
+				f.nodes[edge2].Outdated, f.nodes[edge2].Version = true, "0.5.0"
+			}},
 		"all edges are away": {cause: func(f *facts) { f.lose(time.Minute, edge1, edge2) }, isPaused: true,
 			notOK: "cards warning, nodes failing"},
 		"all edges left before a restart": {cause: func(f *facts) { f.nodes = f.nodes[:1] }, isPaused: true,

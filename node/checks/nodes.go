@@ -69,9 +69,6 @@ func (f facts) checkNodes() alert.Finding {
 		}
 	}
 
-	if len(ofEdges) == 0 { // refused edges are not among the nodes
-		ofEdges = f.problemsOfNodes(func(code string) bool { return code == "outdated-nodes" })
-	}
 	if len(ofEdges) == 0 {
 		ofEdges = []problem{{"no edge is running", "start one; 'streamgate cluster members' shows which nodes have joined (docs/join.md)"}}
 	}
@@ -135,6 +132,8 @@ func (f facts) isUnreachable(n api.NodeFacts) bool {
 
 func (f facts) problemsOf(n api.NodeFacts) (out []problem) {
 	switch {
+	case n.Outdated:
+		return []problem{{fmt.Sprintf("%s is refused, because it runs version %s", n.Name, n.Version), "upgrade it (docs/upgrading.md)"}}
 	case n.AwaySince != nil && f.now.Sub(*n.AwaySince) > missedFor:
 		return nil
 	case n.Status == nil:

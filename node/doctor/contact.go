@@ -121,7 +121,8 @@ func askOrigin(ctx context.Context, c conf.Config, certs *tlsutil.Certs, addr st
 	}
 	if err != nil {
 		return []cli.Finding{bad(what, "check that cluster.origins has the origin's cluster.peer_addr, that the origin runs, and that this machine reaches it over TCP. "+
-			"A full link can also cause a timeout (docs/networks.md). If an operator removed this node, join again with a new code", "%s: %v", addr, err)}
+			"A full link can also cause a timeout (docs/networks.md). If the running node is older than release 0.6, upgrade it. "+
+			"If an operator removed it, join again with a new code", "%s: %v", addr, err)}
 	}
 	resp.Body.Close()
 	out := []cli.Finding{good(what, "%s answers", addr)}

@@ -26,12 +26,19 @@ var stoppages = map[model.Stoppage]struct {
 // noOrigin finds the line of /readyz in which an edge reports an outage.
 var noOrigin = regexp.MustCompile(`no-origin: (.*)`)
 
+// outdatedNodes finds the line that names refused nodes, to which an outage is then due.
+var outdatedNodes = regexp.MustCompile(`outdated-nodes: (.*)`)
+
 // contentMissing finds the line in which the leader reports what a promotion has lost.
 var contentMissing = regexp.MustCompile(`content-missing: (.*)`)
 
 // checkRegions says what the loss of each region would stop, going by the nodes that the running node sees.
 func checkRegions(ctx context.Context, c conf.Config) []cli.Finding {
 	_, readiness := askNode(ctx, c, "/readyz")
+	if found := outdatedNodes.FindSubmatch(readiness); found != nil {
+		return []cli.Finding{bad("releases", "see docs/upgrading.md#upgrading-from-older-releases", "%s", found[1])}
+	}
+
 	if found := noOrigin.FindSubmatch(readiness); found != nil {
 		return []cli.Finding{bad("region loss", "see docs/runbooks/origin-lost.md, and do not restart this edge", "%s", found[1])}
 	}

@@ -201,7 +201,10 @@ func (c cluster) absent(name model.NodeName) (api.NodeFacts, bool) {
 	}
 	since := g.Since.UTC().Truncate(time.Second)
 	problem := c.withExpiry(name, "away "+when+" "+since.Format(time.RFC3339))
-	return api.NodeFacts{Node: g.Node, Error: problem, AwaySince: &since, Place: placeOf(g.Node), Orders: c.orders(name)}, true
+	if g.Outdated {
+		problem = fmt.Sprintf("refused, because version %s is older than release %s: upgrade it", g.Version, membership.MinimumRelease)
+	}
+	return api.NodeFacts{Node: g.Node, Error: problem, AwaySince: &since, Outdated: g.Outdated, Place: placeOf(g.Node), Orders: c.orders(name)}, true
 }
 
 // edgeRunning implements origin/events/activity.Running. A node's incarnation is the time of its start.

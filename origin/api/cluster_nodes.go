@@ -21,9 +21,11 @@ type NodeFacts struct {
 	Steering *model.EdgeSteering `json:"steering,omitempty"`
 	// AwaySince is when a known node left the cluster, nil for a node that is in it.
 	AwaySince *time.Time `json:"away_since,omitempty"`
+	// Outdated says that a node is away because its release is refused. Error tells API clients so.
+	Outdated bool `json:"-"`
 	// Place is where the node is, nil if that is unknown.
 	Place *Location `json:"place,omitempty"`
-	// TrialStage is empty for a release without trials.
+	// TrialStage is empty for a worker, and for a node that is away.
 	TrialStage model.TrialStage `json:"trial,omitempty"`
 	Orders     *NodeOrders      `json:"orders,omitempty"`
 	Drain      *DrainProgress   `json:"drain,omitempty"` // nil unless the node is draining
