@@ -10,7 +10,6 @@ usage() {
 		  version NAME  the version of a release, such as 0.6.0
 		  next          the version of the release in development, such as 0.7.0
 		  previous      the name of the newest release, such as 0.6
-		  older         the names of the releases before that one
 		  commit NAME   the commit of a release; a commit is printed as it is
 		NAME is a release such as 0.5, or "previous".
 	EOF
@@ -79,7 +78,6 @@ version/1) build_version ;;
 version/2) version_of "$2" ;;
 next/1) echo "$next" ;;
 previous/1) echo "${names[newest]}" ;;
-older/1) echo "${names[*]:0:newest}" ;;
 commit/2) commit_of "$2" ;;
 *) usage ;;
 esac

@@ -241,7 +241,7 @@ suites:
       go test -vet=off ./origin/api ./internal/cli -run TestGenerated
 
   - name: check-client
-    about: compare the types of the TypeScript client with those of each release
+    about: compare the types of the TypeScript client with those of the previous release
     tier: test-all
     needs: [setup-web]
     machine: shared
@@ -754,6 +754,7 @@ suites:
   - name: properties
     about: the property tests with new seeds, N=1000 cases each; SEED=n repeats a run
     tier: test-release
+    needs: [setup, setup-contracts]
     once: true
     run: test/runner/properties.sh
 
@@ -902,11 +903,9 @@ benchmarks:
     run: go test -vet=off -count=1 -parallel 4 -timeout 30m ./test/faults/payments -run '^$' -bench "Claims$RUN" -benchtime 1x $FLAGS
 
   - name: bench-idle
-    about: provider calls of a quiet site beside the previous release, and the first viewer's wait; 42 minutes; FLAGS="-idle 5m"
+    about: provider calls of a quiet site, and the first viewer's wait; 42 minutes; FLAGS="-idle 5m"
     needs: [setup, setup-contracts, build]
-    run: |
-      previous=$(test/release/upgrade/build.sh previous)
-      go test -vet=off -count=1 -timeout 90m ./test/faults/payments -run '^$' -bench Idle -benchtime 1x -previous "$previous" $FLAGS
+    run: go test -vet=off -count=1 -timeout 90m ./test/faults/payments -run '^$' -bench Idle -benchtime 1x $FLAGS
 
   - name: bench-members
     about: a checkout and a renewal with 50,000 members against 5,000, their memory, and the start; FLAGS="-members 10000"

@@ -76,7 +76,6 @@ type setup struct {
 	// oneProvider leaves the second out. The first is also used by WebSocket.
 	oneProvider bool
 	rest        time.Duration // node.chain_rest
-	bin         string        // the program of all nodes; empty for this build
 
 	perAddress   int    // sponsored claims of a network, if there is an edge; 0 for 100
 	dollarSymbol string // under which the stand-in for USDC is listed; empty for the default
@@ -107,7 +106,6 @@ func startWorld(t testing.TB, s setup) *world {
 	}
 
 	w.cluster = harness.Deploy(t)
-	w.cluster.Bin = cmp.Or(s.bin, w.cluster.Bin)
 	w.cluster.Chains = []conf.Chain{chain}
 	var err error
 	w.origin, err = w.cluster.Add("origin-1", netlab.Loopback, model.OriginRole, model.WatcherRole)
