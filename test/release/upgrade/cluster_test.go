@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"os"
 	"path/filepath"
 	"syscall"
 	"testing"
@@ -45,7 +46,7 @@ func start(t *testing.T, was, now build) *site {
 	t.Helper()
 	s := &site{was: was, now: now, dir: t.TempDir(), started: time.Now().UTC().Truncate(24 * time.Hour)}
 	s.place(t, was)
-	files := []string{s.film(t, "gated.mp4", 24), s.film(t, "public.mp4", 25)}
+	files := []string{harness.Film(t, "320x180", 12), harness.Film(t, "320x180", 12)}
 	var err error
 	if s.Cluster, err = harness.StartBinary(filepath.Join(s.dir, "streamgate"), files...); err != nil {
 		t.Fatal(err)
@@ -124,6 +125,15 @@ func (s *site) pid(t *testing.T, node string) int {
 		return s.watcher.PID()
 	}
 	return s.PID(t, node)
+}
+
+// place puts a build at the path from which nodes start.
+func (s *site) place(t *testing.T, b build) {
+	t.Helper()
+	path := filepath.Join(s.dir, "streamgate")
+	// If this process wrote the copy, the children of parallel tests could inherit it open (ETXTBSY).
+	output(t, "cp", b.path, path+".new")
+	must(t, os.Rename(path+".new", path))
 }
 
 // run restarts a node with a build, as an operator would, and returns the downtime.

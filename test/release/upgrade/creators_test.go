@@ -7,7 +7,6 @@ import (
 	"net/http"
 	"net/url"
 	"os"
-	"path/filepath"
 	"strconv"
 	"sync"
 	"testing"
@@ -38,7 +37,7 @@ type creators struct {
 // creators lets them work until check is called.
 func (s *site) creators(t *testing.T) *creators {
 	t.Helper()
-	film, err := os.ReadFile(filepath.Join(s.dir, "public.mp4"))
+	film, err := os.ReadFile(harness.Film(t, "320x180", 12))
 	must(t, err)
 	c := &creators{site: s, film: film, path: "/v1/uploads"}
 	_, created, err := c.ask(t.Context(), http.MethodPost, nil)
