@@ -22,6 +22,7 @@ if [ $for_demo = no ]; then
 	need make make
 	need curl curl
 	need pgrep procps
+	need xz xz-utils
 	need gcc gcc # for the race detector
 	[ -e /usr/include/stdlib.h ] || packages+=(libc6-dev)
 	need ip iproute2
