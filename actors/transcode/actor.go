@@ -86,11 +86,14 @@ func (a *shell) Receive(c actor.Context) {
 	case submit:
 		k := key{m.Video, m.Chunk.Number}
 		a.jobs[k] = m.Job
+
+		// The fonts of the machine decide how the title on a card looks.
+		drawsCard := m.Plan.Source.Card != nil && m.Chunk.Audio == ""
+		// The second part of a long audio track takes little time, but is spread over the whole source.
+		isLaterAudio := m.Chunk.Audio != "" && m.Chunk.FirstSegment > 0
+
 		a.apply(submitted{Key: k, Creator: m.Creator, Bytes: m.Plan.Source.SizeBytes, Work: a.p.work(m.Plan, m.Chunk),
-			AV1Encoder: m.Plan.AV1Encoder,
-			// The fonts of the machine decide how the title on a card looks. The second part of a long audio track takes little time,
-			// but is spread over the whole source.
-			Home: m.Plan.Source.Card != nil && m.Chunk.Audio == "" || m.Chunk.Audio != "" && m.Chunk.FirstSegment > 0})
+			AV1Encoder: m.Plan.AV1Encoder, Home: drawsCard || isLaterAudio})
 	case offer:
 		a.offers[m.slot] = m.Runner
 		a.apply(offered{Slot: m.slot, Machine: m.Machine, MaxSource: m.MaxSource, AV1Encoder: m.AV1Encoder})

@@ -24,7 +24,7 @@ func (p Policy) SignIn(l model.Login, w model.Wallet) (model.SignIn, error) {
 func (p Policy) Check(v model.Viewer) (model.SignIn, error) {
 	const op = "chain/login.Policy"
 	if v.Signed == "" {
-		return model.SignIn{}, fault.New(op, fault.Unauthorized, "the login of %s lacks the signature: sign in again", v.Wallet)
+		return model.SignIn{}, fault.New(op, fault.Unauthorized, "%s has no signed login: sign in again", v.Wallet)
 	}
 	who, err := p.SignIn(v.Signed, v.Wallet)
 	if err == nil && who.ByContract && v.Voucher.IsZero() {

@@ -54,7 +54,7 @@ func (s *state) add(n model.Node, addr string) {
 	s.mu.Lock()
 	old, here := s.nodes[n.Name]
 	before, away := s.gone[n.Name]
-	if here && old.Incarnation != n.Incarnation || away && before.Incarnation != n.Incarnation {
+	if (here && old.Incarnation != n.Incarnation) || (away && before.Incarnation != n.Incarnation) {
 		s.noteRestart(n.Name)
 	}
 	s.nodes[n.Name], s.addrs[n.Name] = n, addr

@@ -26,7 +26,7 @@ var stoppages = map[model.Stoppage]struct {
 // noOrigin finds the line of /readyz in which an edge reports an outage.
 var noOrigin = regexp.MustCompile(`no-origin: (.*)`)
 
-// outdatedNodes finds the line that names refused nodes, to which an outage is then due.
+// outdatedNodes finds the line that names refused nodes. It explains an outage better than no-origin does.
 var outdatedNodes = regexp.MustCompile(`outdated-nodes: (.*)`)
 
 // contentMissing finds the line in which the leader reports what a promotion has lost.

@@ -129,7 +129,8 @@ func (s *site) moveArgs(t *testing.T, by time.Duration) []string {
 		time.Sleep(10 * by)
 		next.ServeHTTP(w, r)
 	})
-	return []string{"migrate", "--config", filepath.Join(s.Data, "origin-1.yaml"), "--database-file", database, "--content", bucket, "--credentials-file", server.Credentials}
+	return []string{"migrate", "--config", filepath.Join(s.Data, "origin-1.yaml"),
+		"--database-file", database, "--content", bucket, "--credentials-file", server.Credentials}
 }
 
 // begin starts a command, whose output is in Stdout.
