@@ -381,7 +381,7 @@ suites:
     run: test/faults/networks/run.sh
 
   - name: test-shop-model
-    about: N=2000 random histories of two years of sales by card, starting with SEED, against an independent ledger; twelve planted faults
+    about: N=2000 random histories of two years of sales by card, starting with SEED, against an independent ledger; thirteen planted faults
     tier: test-all
     needs: [setup]
     machine: shared

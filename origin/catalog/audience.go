@@ -96,7 +96,7 @@ func (c *Catalog) countGatesBySeries() map[model.SeriesID][]episodeGate {
 
 	c.index.mu.RLock()
 	for _, e := range c.index.newest {
-		if e.Series != "" && e.stage() == available {
+		if e.Series != "" && e.stage() >= available {
 			counts[pair{e.Series, identity(e.Gate)}]++
 			raw[identity(e.Gate)] = e.Gate
 		}

@@ -12,6 +12,7 @@ type Promised struct {
 	Gate      json.RawMessage // must not be changed
 	Series    model.SeriesID
 	Free      bool
+	Playable  bool
 	Available bool // viewers can watch it, or see its announcement
 	Draft     bool // they will not, without another step by the creator
 	Void      bool // a draft whose file has failed, or a show that has ended with nothing recorded
@@ -23,6 +24,8 @@ func (v Promised) stage() stage {
 		return void
 	case v.Draft:
 		return draft
+	case v.Playable:
+		return playing
 	case v.Available:
 		return available
 	}
@@ -37,7 +40,7 @@ func (c *Catalog) Promised() (out []Promised) {
 	for _, e := range c.index.newest {
 		if e.isForSale() {
 			out = append(out, Promised{ID: e.ID, Gate: e.Gate, Series: e.Series, Free: e.isFree(),
-				Available: e.stage() == available, Draft: e.stage() < coming, Void: e.stage() == void})
+				Playable: e.stage() == playing, Available: e.stage() >= available, Draft: e.stage() < coming, Void: e.stage() == void})
 		}
 	}
 	return out

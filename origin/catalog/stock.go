@@ -17,7 +17,8 @@ const (
 	void stage = iota // it is not for sale, or has nothing to show
 	draft
 	coming
-	available
+	available // viewers see its announcement
+	playing
 )
 
 func (v indexed) isForSale() bool {
@@ -34,7 +35,9 @@ func (v indexed) stage() stage {
 	switch {
 	case !v.isForSale() || v.State == model.Failed || isEmptyShow:
 		return void
-	case v.isVisible() || isGrowing:
+	case v.State == model.Published || isGrowing || (v.isVisible() && v.Show != nil && !v.Show.StartedAt.IsZero()):
+		return playing
+	case v.isVisible():
 		return available
 	case !v.PublishAt.IsZero() || (v.Publish && !hasNoFile):
 		return coming
@@ -126,12 +129,13 @@ func (c *Catalog) OpensNothing(pass model.TokenRef) bool {
 	return c.inventory().OpensNothing(pass)
 }
 
-// FindOpensNothing is OpensNothing, but waits for the index.
-func (c *Catalog) FindOpensNothing(pass model.TokenRef) (bool, error) {
+// VideosOf says whether a pass opens a playable video, and whether it opens one now or soon. It waits for the index.
+func (c *Catalog) VideosOf(pass model.TokenRef) (plays, hasAny bool, _ error) {
 	if err := c.index.wait(); err != nil {
-		return false, fault.Wrap("origin/catalog.FindOpensNothing", err)
+		return false, false, fault.Wrap("origin/catalog.VideosOf", err)
 	}
-	return c.inventory().OpensNothing(pass), nil
+	best := c.inventory().bestOf(pass)
+	return best == playing, best >= coming, nil
 }
 
 // HasOnlyDrafts reports whether a price has videos, none of which is published or scheduled.

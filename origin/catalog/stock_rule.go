@@ -173,6 +173,8 @@ func (in Inventory) LacksCourse(pass model.TokenRef) bool {
 }
 
 // OpensNothing reports whether a pass counts for no playable or scheduled paid video.
-func (in Inventory) OpensNothing(pass model.TokenRef) bool {
-	return in.uses[sold{Goods: plans.Goods{Pass: pass, Expires: true}}].best < coming
+func (in Inventory) OpensNothing(pass model.TokenRef) bool { return in.bestOf(pass) < coming }
+
+func (in Inventory) bestOf(pass model.TokenRef) stage {
+	return in.uses[sold{Goods: plans.Goods{Pass: pass, Expires: true}}].best
 }

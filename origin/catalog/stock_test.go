@@ -57,6 +57,7 @@ func wantStock(t *testing.T, c *catalog.Catalog, price model.OfferPlan, want cat
 
 func TestOnlyAPlayableOrScheduledPaidVideoKeepsACourseAndItsBundleOnSale(t *testing.T) {
 	later, ended := time.Now().Add(time.Hour), &model.Show{State: model.ShowEnded}
+	live := &model.Show{State: model.ShowLive, StartedAt: time.Now()}
 	for name, c := range map[string]struct {
 		left         model.Video
 		course, both catalog.Stock
@@ -69,6 +70,8 @@ func TestOnlyAPlayableOrScheduledPaidVideoKeepsACourseAndItsBundleOnSale(t *test
 		"an empty show":       {model.Video{State: model.Created, PublishAt: later, Show: ended}, catalog.Gone, catalog.Gone},
 		"an upload":           {model.Video{State: model.Uploading, Publish: true}, catalog.NoneYet, catalog.InStock},
 		"a scheduled video":   {model.Video{State: model.Created, PublishAt: later}, catalog.NoneYet, catalog.InStock},
+		"an announcement":     {model.Video{State: model.Created, PublishAt: later, Announce: true}, catalog.InStock, catalog.InStock},
+		"a live show":         {model.Video{State: model.Created, Publish: true, Show: live}, catalog.InStock, catalog.InStock},
 		"a recorded show":     {model.Video{State: model.Published, Show: ended, Manifest: &model.Manifest{}}, catalog.InStock, catalog.InStock},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -86,6 +89,10 @@ func TestOnlyAPlayableOrScheduledPaidVideoKeepsACourseAndItsBundleOnSale(t *test
 			wantStock(t, shop, priceOf(passOfBoth), c.both)
 			if shop.OpensNothing(priceOf(passB).PassRef()) != (c.course == catalog.Gone) || shop.OpensNothing(priceOf(passOfBoth).PassRef()) {
 				t.Error("OpensNothing disagrees")
+			}
+			plays, hasAny, err := shop.VideosOf(priceOf(passB).PassRef())
+			if err != nil || plays != (name == "a recorded show" || name == "a live show") || hasAny != (c.course != catalog.Gone) {
+				t.Errorf("plays: %t, has any: %t, %v", plays, hasAny, err)
 			}
 		})
 	}

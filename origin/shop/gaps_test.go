@@ -113,6 +113,38 @@ func TestRenewalThatStripeCollectsDuringAGapIsRefunded(t *testing.T) {
 	})
 }
 
+func TestPresaleIsRefundedIfItsVideoNeverAppears(t *testing.T) {
+	for _, outcome := range []string{"it is cancelled", "it is announced again", "it plays, and is deleted"} {
+		test := func(w *world) {
+			w.isPresale.Store(true)
+			p := w.checkout(w.sell(""))
+			w.wait(time.Minute)
+			w.pay(p)
+			w.skip(month)
+			w.stop()
+			w.start()
+
+			w.isPresale.Store(outcome != "it plays, and is deleted")
+			w.setVideos(false)
+			w.wait(2 * time.Hour)
+			w.skip(6 * day)
+			w.want(p, cards.Fulfilled, 1)
+
+			w.setVideos(outcome == "it is announced again")
+			w.skip(2 * day)
+			w.wait(time.Hour)
+			if outcome != "it is cancelled" {
+				w.want(p, cards.Fulfilled, 1)
+				return
+			}
+			w.wantTeamTold("They will be refunded on", "https://localhost/#/pass/5-0x")
+			w.wantKept(p, 0)
+			w.want(p, cards.Refunded, 0)
+		}
+		t.Run(outcome, func(t *testing.T) { simulate(t, setup{poll: time.Minute, followsVideos: true}, test) })
+	}
+}
+
 func TestMemberIsNotChargedWhileHerPasskeyIsStranded(t *testing.T) {
 	simulate(t, setup{followsVideos: true}, func(w *world) {
 		moveTo := func(domain string) {

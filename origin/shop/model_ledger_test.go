@@ -27,6 +27,7 @@ type ledgerPass struct {
 	orders      []*ledgerOrder
 	givenUntil  time.Time // by a gift, a link or a manual renewal
 
+	wasDisputed   bool
 	returnedUntil time.Time // after a dispute was won
 
 	isErased    bool // its address may be

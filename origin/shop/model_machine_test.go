@@ -71,7 +71,10 @@ func (h *history) disk() [4]*rows {
 	return [4]*rows{h.passRows.clone(), h.recordRows.clone(), h.cardRows.clone(), h.ledgerRows.clone()}
 }
 
-func (h *history) takeBackup() { h.backup, h.ordersInBackup = h.disk(), len(h.orders) }
+func (h *history) takeBackup() {
+	h.backup, h.ordersInBackup = h.disk(), len(h.orders)
+	h.playedAtBackup = h.mayRefundFrom
+}
 
 func (h *history) restart() { h.startFrom(h.disk()) }
 
@@ -93,6 +96,7 @@ func (h *history) startFrom(disk [4]*rows) {
 	h.openLedger(disk[3])
 	h.start()
 	h.wait(modelPoll)
+	h.startedAt = h.stripe.Now()
 }
 
 // goDown may outlast the 30 days for which Stripe lists events.
@@ -104,6 +108,10 @@ func (h *history) goDown() {
 // restore follows the runbook: the owner repeats the cancellations since the backup.
 func (h *history) restore() {
 	h.startFrom(h.backup)
+	h.restoredAt = h.startedAt
+	if !h.playedAt.IsZero() && !h.playedAtBackup.IsZero() { // a real restore also takes away the videos since the backup
+		h.mayRefundFrom = h.playedAtBackup
+	}
 	h.settle()
 	for _, p := range h.tokens {
 		if p.fate == fateBurnt && p.holder == nobody && h.supply > 0 { // the place of that link may have been sold again

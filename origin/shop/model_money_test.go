@@ -19,6 +19,8 @@ const (
 	ledgerLastWeek = 7 * day
 	// gapSlack is how long a gap lasts before the shop must have refunded a charge in it, and told the members.
 	gapSlack = 2 * time.Hour
+	// presaleWait is how long one lasts before it refunds all charges since the last published video.
+	presaleWait = 7 * day
 )
 
 type interval struct{ from, until time.Time }
@@ -59,6 +61,13 @@ func (h *history) changeVideos(change func() bool) func() (string, error) {
 	return h.whileUp(func() (string, error) {
 		if !change() {
 			return "", errNotNow
+		}
+
+		switch isPresale := !slices.Contains(h.videos, modelVideo{true}); {
+		case isPresale && !h.isPresale.Swap(true):
+			h.playedAt, h.mayRefundFrom = h.stripe.Now(), h.stripe.Now()
+		case !isPresale && h.isPresale.Swap(false):
+			h.playedAt, h.mayRefundFrom = time.Time{}, time.Time{}
 		}
 
 		switch isEmpty := len(h.videos) == 0; {
@@ -188,7 +197,8 @@ func (h *history) checkRefunds(o *ledgerOrder, now time.Time) {
 	case "duplicate", "replaced":
 		isFair = h.coverOf(o, now) != nil
 	case "paid_without_videos":
-		isFair = h.isInOpenGap(last.Created.Add(time.Minute))
+		hasSeenNothing := h.isInOpenGap(now.Add(time.Minute-presaleWait)) && h.mayRefundFrom.Before(last.Created.Add(time.Minute))
+		isFair = hasSeenNothing || h.isInOpenGap(last.Created.Add(time.Minute))
 	case "charged_after_cancelling":
 		isFair = o.isCancelledByForm
 	case "paid_without_pass":
@@ -220,7 +230,7 @@ func (h *history) checkCharges(o *ledgerOrder, listed map[string]cards.Order, no
 		return
 	case o.isPaidBack() && kept.until.Sub(now) > overlapSlack:
 		h.fail(fairCharges, "%s has ended, and is paid until %v", o.name, kept.until)
-	case h.isInOpenGap(last.Created) && h.isInOpenGap(now.Add(-gapSlack)) && o.pass.fate == fateHeld && !o.isPaidBack():
+	case h.isRefundOverdue(o, now) && o.pass.fate == fateHeld && !o.isPaidBack():
 		h.fail(fairCharges, "%s was charged for no video", o.name)
 	}
 
@@ -240,10 +250,21 @@ func (h *history) checkCharges(o *ledgerOrder, listed map[string]cards.Order, no
 	}
 }
 
+// isRefundOverdue reports whether the shop has had time to see that no video has played since an order's last payment.
+// An origin that starts knows the beginning of a gap only from the subscriptions that it has suspended.
+func (h *history) isRefundOverdue(o *ledgerOrder, now time.Time) bool {
+	paidAt, weekAgo := o.lastPayment().Created, now.Add(-presaleWait-gapSlack)
+	if h.isInOpenGap(paidAt) && (o.isRunning() || h.startedAt.Before(paidAt)) {
+		return h.isInOpenGap(now.Add(-gapSlack))
+	}
+	return h.isInOpenGap(weekAgo) && h.startedAt.Before(weekAgo) && latestOf(h.playedAt, h.restoredAt).Before(paidAt)
+}
+
 // checkDispute expects a pass back once the seller has won the dispute that took it.
 func (h *history) checkDispute(p *ledgerPass, now time.Time) {
 	for _, o := range p.orders {
 		isDisputed := slices.ContainsFunc(o.stripe.Payments, func(p fakestripe.Payment) bool { return p.IsChargedBack() })
+		p.wasDisputed = p.wasDisputed || isDisputed
 		switch {
 		case isDisputed && o.disputedAt.IsZero() && p.fate == fateHeld:
 			o.disputedAt = now

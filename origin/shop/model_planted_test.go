@@ -36,6 +36,8 @@ func TestPlantedFaultsAreCaught(t *testing.T) {
 			"cards/entitlement/refund.go", "return left.Seconds() / length.Seconds()", "return left.Seconds() / length.Seconds() / 2", fairCharges},
 		"members pay for no video": {
 			"cards/suspend.go", "canWatch := since.IsZero() && !s.isStranded(o)", "canWatch := since.IsZero() || !s.isStranded(o)", fairCharges},
+		"a presale is kept without its video": {
+			"cards/entitlement/refund.go", "presaleTolerance = 7 * day", "presaleTolerance = 700 * day", fairCharges},
 		"a won dispute gives nothing back": {
 			"cards/reconcile_delivery.go", "if isOwed {", "if isOwed && left < 0 {", fairCharges},
 		"a gift is refunded": {

@@ -48,6 +48,10 @@ type history struct {
 	videos   []modelVideo
 	gaps     []interval // in which the pass opened no video; the last may be open
 
+	playedAt, playedAtBackup time.Time // when the last published video went; zero if there is one
+	startedAt, restoredAt    time.Time // the origin, last
+	mayRefundFrom            time.Time // the earliest playedAt that a restored origin may still believe
+
 	downUntil      time.Time    // zero while the origin runs
 	writesLeft     atomic.Int64 // until it crashes
 	backup         [4]*rows

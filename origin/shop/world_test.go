@@ -78,6 +78,7 @@ type world struct {
 	stripeIsDown  atomic.Bool
 	isPaused      atomic.Bool  // by the site's checks
 	hasNoVideos   atomic.Bool  // the course
+	isPresale     atomic.Bool  // its videos are only scheduled
 	hidesInvoices atomic.Bool  // as from a key without that permission
 	stripeDelay   atomic.Int64 // a time.Duration
 
@@ -142,15 +143,18 @@ func (w *world) start() {
 		Key: []byte("key"), Tell: w.record, Log: zap.NewNop(), PublicURL: "https://localhost",
 		PasskeyDomain: passkeydomain.Config{Store: w.domainRows, Current: w.domain}})
 	w.must(err)
-	var opensNothing func(model.TokenRef) (bool, error)
+	var videosOf func(model.TokenRef) (bool, bool, error)
 	if w.followsVideos {
-		opensNothing = func(pass model.TokenRef) (bool, error) { return w.isEmpty(pass.Contract), nil }
+		videosOf = func(pass model.TokenRef) (bool, bool, error) {
+			hasAny := !w.isEmpty(pass.Contract)
+			return hasAny && !w.isPresale.Load(), hasAny, nil
+		}
 	}
 	w.cards, err = cards.Open(cards.Config{Store: w.cardRows, Passes: w.passes, Secrets: secrets, Key: []byte("key"),
 		APIURL: "http://localhost", Transport: transport(w.callStripe), PublicURL: "https://localhost", PollInterval: cmp.Or(w.poll, day),
 		IsTestChain: func(model.ChainID) bool { return true }, Tell: w.record, Log: zap.NewNop(), WhyPaused: w.whyPaused,
 		Mail: &w.outbox, TermsURL: w.termsURL, Includes: func(whole, _ model.TokenRef) bool { return whole.Contract == bundle },
-		OpensNothing: opensNothing})
+		VideosOf: videosOf})
 	w.must(err)
 
 	w.chain.start()

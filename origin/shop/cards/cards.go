@@ -37,7 +37,7 @@ type Sealer interface {
 	Open(sealed []byte, about string) ([]byte, error)
 }
 
-// Config configures a Service. All fields but Transport, PublicURL, Mail, TermsURL, TokensOf, Includes, OpensNothing and WhyPaused
+// Config configures a Service. All fields but Transport, PublicURL, Mail, TermsURL, TokensOf, Includes, VideosOf and WhyPaused
 // are required.
 type Config struct {
 	Store        Store
@@ -57,8 +57,8 @@ type Config struct {
 	TokensOf func(context.Context, model.TokenRef, model.Wallet) ([]string, error)
 	// Includes reports whether a pass opens all the videos of another, as a bundle does.
 	Includes func(bundle, part model.TokenRef) bool
-	// OpensNothing reports whether a pass opens no playable or scheduled video.
-	OpensNothing func(model.TokenRef) (bool, error)
+	// VideosOf says whether a pass opens a playable video, and whether it opens a playable or scheduled one.
+	VideosOf func(model.TokenRef) (plays, hasAny bool, _ error)
 	// WhyPaused says why the passes of a chain cannot be delivered or used now, and is empty if they can.
 	WhyPaused func(model.ChainID) string
 }
@@ -136,6 +136,7 @@ type tokenRef struct {
 const (
 	accountRow      = "account"
 	optionsRow      = "options"
+	unplayableRow   = "unplayable"
 	saleRows        = "sale/"
 	newSaleRows     = "sale2/" // those with Terms.hasNewTerms
 	orderRows       = "order/"
@@ -199,7 +200,7 @@ func (s *Service) Run(ctx context.Context) error {
 	all.Go(func() { due.Repeat(ctx, due.Backoff{Max: recheckEvery}, nil, s.recheck) })
 	all.Go(func() { due.Repeat(ctx, due.Backoff{Min: minPause, Max: time.Minute}, s.requested, s.answerRequests) })
 	all.Go(func() { due.Repeat(ctx, due.Backoff{Min: every, Max: every}, nil, s.sendNotices) })
-	if s.cfg.OpensNothing != nil {
+	if s.cfg.VideosOf != nil {
 		all.Go(func() { due.Repeat(ctx, due.Backoff{Min: gapCheck, Max: gapCheck}, nil, s.findGaps) })
 	}
 	all.Wait()
@@ -212,6 +213,8 @@ func (s *Service) load(key string, value []byte) (err error) {
 		s.account, err = s.openAccount(value)
 	case key == optionsRow:
 		err = json.Unmarshal(value, &s.options)
+	case key == unplayableRow:
+		err = json.Unmarshal(value, &s.gaps.unplayable)
 	case strings.HasPrefix(key, saleRows), strings.HasPrefix(key, newSaleRows):
 		var sale Sale
 		err = json.Unmarshal(value, &sale)

@@ -86,6 +86,7 @@ func (r *reconciliation) addFindings(ctx context.Context, f *entitlement.Facts, 
 	f.IsPaidOnChain = r.chainSaleOf(ctx, o).isFound
 	f.IsUndeliverable = r.isUndeliverable(o)
 	f.EmptySince, _ = r.emptySince(o)
+	f.UnplayableSince = r.unplayableSince(o)
 	if d := r.declarationOf(o.ID); d.WasCharged {
 		f.CancelledAt = d.CancelledAt
 	}
@@ -184,6 +185,9 @@ func (r *reconciliation) conclude(ctx context.Context, o order, isUnfinished boo
 	o.NextAt = earliestOf(want.NextAt, r.onChain[o.ID].lookAgainAt)
 	o.Substitute = want.Substitute
 
+	if o.MayRefund {
+		r.warnOfRefunds(o, want.RefundAt)
+	}
 	untold := r.upholdSuspension(ctx, o)
 	if r.unread == nil {
 		untold = errors.Join(untold, r.noteOverlap(&o, &want))

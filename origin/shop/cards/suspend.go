@@ -31,6 +31,9 @@ const (
 type gaps struct {
 	at    time.Time                   // by Stripe's clock; zero before the first look
 	since map[model.Address]time.Time // for each sold collection that opens nothing, the last look before that
+	// unplayable is like since, but a scheduled video does not count. Only this is stored: a restored since could refund
+	// every later payment at once.
+	unplayable map[model.Address]time.Time
 }
 
 // findGaps has the orders reconciled for which a gap has begun or ended.
@@ -44,27 +47,35 @@ func (s *Service) findGaps(context.Context) error {
 	was, sold := s.gaps, slices.Collect(maps.Keys(s.sold))
 	s.mu.Unlock()
 
-	next := gaps{at: now, since: map[model.Address]time.Time{}}
+	next := gaps{at: now, since: map[model.Address]time.Time{}, unplayable: map[model.Address]time.Time{}}
 	for _, contract := range sold {
-		isEmpty, err := s.cfg.OpensNothing(s.passRefOf(contract))
+		plays, hasAny, err := s.cfg.VideosOf(s.passRefOf(contract))
 		if err != nil {
 			return err
 		}
-		if isEmpty {
+		if !plays {
+			next.unplayable[contract] = earliestOf(was.unplayable[contract], was.at, now)
+		}
+		if !hasAny {
 			next.since[contract] = earliestOf(was.since[contract], was.at, now)
 		}
 	}
 
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if !maps.Equal(was.unplayable, next.unplayable) {
+		if err := s.put(unplayableRow, next.unplayable); err != nil {
+			return err
+		}
+	}
 	s.gaps = next
 	if !was.at.IsZero() && maps.Equal(was.since, next.since) {
 		return nil
 	}
 
 	for id, o := range s.orders {
-		since, isEmpty := next.since[o.Contract]
-		isChargedInGap := isEmpty && o.Money.ChargedAt.After(since)
+		_, isEmpty := next.since[o.Contract]
+		isChargedInGap := isEmpty && o.Money.ChargedAt.After(next.unplayable[o.Contract])
 		lacksVideos := isEmpty || (o.Subscription.Runs() && s.isStranded(o))
 		if isChargedInGap || (lacksVideos && o.Subscription.NeedsSuspending()) || (!lacksVideos && o.Subscription.IsSuspended()) {
 			s.rechecks[id] = true
@@ -94,6 +105,23 @@ func (s *Service) emptySince(o order) (_ time.Time, isKnown bool) {
 		since = earliestOf(since, o.Subscription.SuspendedAt) // the gap may have begun before this process
 	}
 	return since, !s.gaps.at.IsZero()
+}
+
+// unplayableSince returns zero if the pass of an order opens a playable video.
+func (s *Service) unplayableSince(o order) time.Time {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.gaps.unplayable[o.Contract]
+}
+
+// warnOfRefunds gives the team time to announce a cancelled show again.
+func (r *reconciliation) warnOfRefunds(o order, at time.Time) {
+	if at.IsZero() {
+		return
+	}
+	r.tellTeam(fmt.Sprint("presale ", o.Contract, at.Format(time.DateOnly)), "Buyers will be refunded, unless their pass gets a video", fmt.Sprintf(
+		"%s opens no published or scheduled video, and some of its buyers have had nothing to watch since they paid. "+
+			"They will be refunded on %s, unless you publish or schedule one.\n\nThe pass:\n%s\n", r.nameOf(o), at.Format(time.DateOnly), r.pageOf(o)))
 }
 
 // isStranded reports whether the pass of an order is on a passkey that a change of domain has made useless.

@@ -37,6 +37,7 @@ type Facts struct {
 	IsUndeliverable bool      // its pass has not arrived for days
 	CancelledAt     time.Time // of a cancellation that reached Stripe only after the next payment
 	EmptySince      time.Time // when its pass lost its last video; zero if it has one
+	UnplayableSince time.Time // likewise, but a scheduled video does not count
 
 	Token        Token
 	Payment      Payment
@@ -126,14 +127,13 @@ func (f Facts) CoversUntil(now time.Time) time.Time {
 	return f.end(now)
 }
 
-// HasPaidTimeLeft reports whether the holder has the token, and the seller money for time that is still to come.
+// HasPaidTimeLeft reports whether the seller has money for time that is still to come.
 func (f Facts) HasPaidTimeLeft(now time.Time) bool {
 	until := later(f.end(now), f.Token.Expires)
 	if f.isMembership() {
 		until = f.Payment.ChargedUntil
 	}
-	hasToken := !f.Token.IsLost || f.Token.Substitute != ""
-	return hasToken && !f.isCut() && until.After(now)
+	return !f.isCut() && until.After(now)
 }
 
 // isBefore orders any two orders, even those of the same second.

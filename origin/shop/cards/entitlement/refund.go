@@ -2,8 +2,12 @@ package entitlement
 
 import "time"
 
-// GapTolerance is how long a pass may open nothing before its members are told, and a payment meanwhile is refunded.
-const GapTolerance = time.Hour
+const (
+	// GapTolerance is how long a pass may open nothing before its members are told, and a payment meanwhile is refunded.
+	GapTolerance = time.Hour
+	// presaleTolerance is how long it may do so before those are refunded who paid for a video that has never appeared.
+	presaleTolerance = 7 * day
+)
 
 // Refund says that an order's last payment, and perhaps earlier ones, bought nothing. It is zero if they did.
 type Refund struct {
@@ -57,12 +61,27 @@ func (f Facts) refund(now time.Time) Refund {
 
 	case isGapLong && chargedAt.After(f.EmptySince):
 		return Refund{PaidWithoutVideos, f.EmptySince}
+	case f.hasSeenNothing() && now.Sub(f.EmptySince) >= presaleTolerance:
+		return Refund{PaidWithoutVideos, f.UnplayableSince}
 	case f.IsPaidOnChain:
 		return Refund{PaidOnChain, f.PaidAt}
 	case f.Overlap.IsSure && f.isChargedFor(f.Overlap.Refund):
 		return f.Overlap.Refund
 	}
 	return Refund{}
+}
+
+// hasSeenNothing reports whether no video has played since the last payment, and none is scheduled.
+func (f Facts) hasSeenNothing() bool {
+	return !f.EmptySince.IsZero() && !f.UnplayableSince.IsZero() && f.Payment.ChargedAt.After(f.UnplayableSince)
+}
+
+// refundAt returns when an order that has seen nothing will be refunded, once the gap is worth telling; else zero.
+func (f Facts) refundAt(now time.Time) time.Time {
+	if !f.hasSeenNothing() || now.Sub(f.EmptySince) < GapTolerance || f.isCut() || f.Token.IsLost || f.refund(now).Reason != "" {
+		return time.Time{}
+	}
+	return f.EmptySince.Add(presaleTolerance)
 }
 
 // isUndelivered reports whether a payment can no longer extend the token.

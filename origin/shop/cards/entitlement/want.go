@@ -32,6 +32,7 @@ type WantedOrder struct {
 	Refund     Refund
 	Substitute string      // the one that its money stands for
 	Attention  []Attention // the most urgent first; it includes the reason of Refund
+	RefundAt   time.Time   // when it will be refunded unless its pass gets a video; zero if that is not in sight
 	NextAt     time.Time   // when to decide again although nothing has happened; zero for never
 }
 
@@ -88,7 +89,7 @@ func (f Facts) losesSubstitute() bool {
 }
 
 func (h holder) wantOrder(f Facts, token WantedToken) WantedOrder {
-	out := WantedOrder{Stop: h.stopOf(f), Refund: f.refund(h.now), NextAt: f.nextAt(h.now)}
+	out := WantedOrder{Stop: h.stopOf(f), Refund: f.refund(h.now), RefundAt: f.refundAt(h.now), NextAt: f.nextAt(h.now)}
 	out.Attention = h.attentionOf(f, out.Refund)
 	out.Substitute = f.Token.Substitute
 	if f.isCut() {
@@ -113,8 +114,10 @@ func (f Facts) nextAt(now time.Time) time.Time {
 		gapCountsAt = f.Subscription.SuspendedAt.Add(GapTolerance)
 	}
 
-	if gapCountsAt.After(now) && (next.IsZero() || gapCountsAt.Before(next)) {
-		return gapCountsAt
+	for _, at := range []time.Time{gapCountsAt, f.refundAt(now)} {
+		if at.After(now) && (next.IsZero() || at.Before(next)) {
+			next = at
+		}
 	}
 	return next
 }
