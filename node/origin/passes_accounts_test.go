@@ -126,10 +126,10 @@ func TestReplacedLinkRescuesAPassFromAStolenMailbox(t *testing.T) {
 	replaced, err := p.passes.Orders.Replace(course, account.Maker{}, buyer)
 	succeed(t, err)
 	deliver(replaced) // the shop repeats its request
-	if all := p.passes.Accounts.In(stolen.Wallet); len(all) != 1 || all[0].Secret != "" || all[0].Phase != passes.PhaseReplacing {
+	if all := p.passes.Accounts.In(stolen.Wallet); len(all) != 0 {
 		t.Errorf("the thief sees %+v", all)
 	}
-	if err := p.moveOut(stolen, replaced, model.Wallet{6}, nil); fault.KindOf(err) != fault.Conflict {
+	if err := p.moveOut(stolen, replaced, model.Wallet{6}, nil); err == nil {
 		t.Errorf("the thief moves it: %v", err)
 	}
 

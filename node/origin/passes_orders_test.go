@@ -211,37 +211,31 @@ func TestOneOfManyWhoOpenALinkTogetherGetsThePass(t *testing.T) {
 	w.paidFor(before, 1)
 }
 
-func TestCancellationSparesAPassThatHasGoneToSomebodyElse(t *testing.T) {
+func TestCancellationBurnsAPassThatHasGoneToSomebodyElse(t *testing.T) {
 	w := newPaying(t)
 	contract := w.claimed(0)
 	p := w.start(immortal)
 	viewer, buyer := p.asViewer().direct(), model.Wallet{9}
-	for id, transactions := range map[string]int64{"sold before": 0, "sold while the burn is under way": 2} {
+	for _, id := range []string{"sold before", "sold while the burn is under way"} {
 		token := p.claim(contract, id, w.viewer.Address()).Token
-		before, expires := w.books(), p.state(contract, token).Expires
+		before := w.books()
 		sell := sync.OnceFunc(func() {
 			if _, err := viewer.Transfer(t.Context(), contract, buyer, token); err != nil {
 				t.Error(err)
 			}
 		})
-		if transactions == 0 {
+		if id == "sold before" {
 			sell()
 		}
 		overtake := func(forward func()) string { sell(); forward(); return "" }
 		p.broadcast.Store(&overtake)
 		p.cancel(contract, id)
-		p.awaitOrder(contract, id, passes.OrderKept)
-		if got := p.state(contract, token); got.Owner != buyer || !got.Expires.Equal(expires) {
-			t.Errorf("%s: %+v, want it until %v", id, got, expires)
-		}
-		w.paidFor(before, transactions)
-		number, _ := strconv.ParseInt(token, 10, 64)
-		succeed(t, p.passes.Holders.TakeBack(t.Context(), contract, number, buyer)) // the creator may still decide so
 		if p.awaitOrder(contract, id, passes.OrderCancelled); w.passesOf(contract, buyer) != 0 {
-			t.Errorf("%s: the creator could not take it back", id)
+			t.Errorf("%s: the new holder still has the pass", id)
 		}
+		w.paidFor(before, 1)
 	}
-	w.wantEvents(model.PassKept, 2)
+	w.wantEvents(model.PassTakenBack, 2)
 }
 
 func TestCancellationSurvivesAReorg(t *testing.T) {

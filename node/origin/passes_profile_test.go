@@ -32,7 +32,9 @@ func TestProfileReachesTheChainOnceWhereverTheOriginDies(t *testing.T) {
 			return
 		}
 		got, err := p.direct().Profile(t.Context(), contract)
-		if err != nil || got.Description != wanted.Description || got.Owner != wanted.Owner || int(got.RoyaltyBps) != round {
+		own, terms, _ := strings.Cut(got.Description, "\n\n")
+		if err != nil || own != wanted.Description || !strings.Contains(terms, "take this pass back from any holder") ||
+			got.Owner != wanted.Owner || int(got.RoyaltyBps) != round {
 			t.Errorf("%+v, %v", got, err)
 		}
 	})

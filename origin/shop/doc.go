@@ -15,8 +15,8 @@
 //     the pass is to be valid, and reconcile calls passes.Checkouts.Renew.
 //  6. Refund. settle finds that the money has gone back. If nothing else covers the pass, reconcile calls
 //     passes.Orders.StartCancel, and it ends the subscription. The pass goes through PhaseBurning to PhaseCancelled, and
-//     edges cut its holder off. If she has resold it, it stays with its new owner, in PhaseKept. reconcile makes the
-//     refund itself if cards/entitlement finds that a payment has bought nothing.
+//     edges cut its holder off, even if she has resold it. reconcile makes the refund itself if cards/entitlement finds
+//     that a payment has bought nothing.
 //
 // A claim link (passes.Orders, passes.Claims) and a gift (passes.Holders) begin at step 3. A sale for coins
 // (passes.Sales) is a contract that mints by itself.

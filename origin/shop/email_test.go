@@ -206,7 +206,7 @@ func TestAccountRejoinsOnlyWithItsOwnPass(t *testing.T) {
 
 		_, err := w.passes.Orders.Replace(course, account.Maker{}, first.id) // a thief reads her email
 		w.must(err)
-		w.wantConflict(cards.NewCheckout{Sale: w.sell("year"), To: n.To}, "/membership")
+		w.wantConflict(cards.NewCheckout{Sale: w.sell("year"), To: n.To}, "/address")
 	})
 }
 
@@ -262,7 +262,7 @@ func TestAccountListsItsPaymentsWithTheirReceipts(t *testing.T) {
 		w.boughtAs("aunt@yard.example", cards.NewCheckout{Sale: w.sellForever(), To: passes.Recipient{Wallet: her.Wallet}})
 		_, err := w.passes.Orders.Replace(course, account.Maker{}, member.id)
 		w.must(err)
-		w.wantPayments(her, "99 EUR, 9 EUR, 9 EUR -2 EUR, 99 EUR -99 EUR +")
+		w.wantPayments(her, "99 EUR, 99 EUR -99 EUR +") // the mailbox may be a thief's
 	})
 }
 

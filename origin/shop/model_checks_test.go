@@ -132,6 +132,10 @@ func (h *history) canWatch(p *ledgerPass, now time.Time) bool {
 func (h *history) checkPass(p *ledgerPass, now time.Time) {
 	token := h.tokenOf(p)
 	h.access = append(h.access, h.canWatch(p, now))
+	if p.fate == fateTransferred {
+		h.checkTransferred(p, token, now)
+		return
+	}
 	if p.fate != fateHeld {
 		if token != p.sold && p.fate != fateNewLink {
 			h.fail(lostStaysLost, "%s was %s, and is now %v", h.nameOf(p), p.fate, token)
@@ -156,6 +160,23 @@ func (h *history) checkPass(p *ledgerPass, now time.Time) {
 	case token.Expires.Sub(may) <= excessLeft || !token.Expires.After(now):
 	case now.After(may) || !p.hasReversal(): // after a reversal, the burn waits for the end of the other orders
 		h.fail(exactAccess, "%s works until %v, and is covered until %v", h.nameOf(p), token.Expires, may)
+	}
+}
+
+// checkTransferred expects a pass to stay as it was sold on, until money for it goes back.
+func (h *history) checkTransferred(p *ledgerPass, token model.PassState, now time.Time) {
+	must, may := p.owed(now)
+	switch {
+	case token == p.sold && p.hasReversal() && now.After(may) && token.Expires.Sub(now) > excessLeft:
+		h.fail(exactAccess, "%s was transferred, and outlasts its money", h.nameOf(p))
+	case token == p.sold:
+	case token.Owner.IsZero() && p.hasReversal() && (!must.After(now) || !p.sold.Expires.After(now)):
+		p.sold = token
+		h.rules["transferred pass burnt"]++
+	case p.sold.Owner.IsZero() && token.Owner == model.Wallet{0xbb} && p.wasDisputed:
+		p.sold = token
+	default:
+		h.fail(lostStaysLost, "%s was transferred as %v, and is now %v", h.nameOf(p), p.sold, token)
 	}
 }
 

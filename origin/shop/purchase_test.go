@@ -1,11 +1,13 @@
 package shop_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/shop/cards"
 	"github.com/streamgate/streamgate/origin/shop/mail"
 	"github.com/streamgate/streamgate/origin/shop/passes"
@@ -90,16 +92,48 @@ func TestPassEndsOnlyIfAllTheMoneyGoesBack(t *testing.T) {
 	}
 }
 
-func TestRefundLeavesAResoldPassWithItsNewOwner(t *testing.T) {
+func TestChargebackTakesAResoldPassAndAWonDisputeReturnsItThere(t *testing.T) {
 	simulate(t, setup{}, func(w *world) {
 		p := w.bought(w.sell(""))
+		if notice := w.stripe.OptionsOf(p.URL).Notice; !strings.Contains(notice, "even if it has been passed on") {
+			w.t.Errorf("the checkout says %q", notice)
+		}
 		p.wallet = w.resell(p)
 
-		w.must(w.stripe.Refund(w.lastPayment(p), 0))
+		w.do(w.stripe.Dispute(w.lastPayment(p), "needs_response"))
+		w.want(p, cards.Disputed, 0)
+		w.wantPhase(p, passes.PhaseCancelled)
+
+		w.do(w.stripe.Dispute(w.lastPayment(p), "won"))
 		w.wait(time.Minute)
-		w.want(p, cards.Refunded, 1)
-		w.wantPhase(p, passes.PhaseKept)
+		w.want(p, cards.Fulfilled, 1)
 	})
+}
+
+func TestReplacingALinkStopsTheThiefAtOnceAndTheMembershipGoesOn(t *testing.T) {
+	for _, thief := range []string{"keeps the pass", "transfers it"} {
+		test := func(w *world) {
+			p := w.bought(w.sell("month"))
+			if thief == "transfers it" {
+				p.wallet = w.resell(p)
+			}
+			link, err := w.passes.Orders.Replace(course, account.Maker{}, p.id)
+			w.must(err)
+			w.wait(3 * blockTime)
+			w.want(p, cards.Fulfilled, 0)
+			if link.State != passes.OrderOpen || !link.Wallet.IsZero() {
+				w.t.Errorf("the new link is %+v", link)
+			}
+
+			w.skip(month + 10*day)
+			w.wantCharges(p, 2)
+			w.must(w.claimFor(&p, newPasskey()))
+			w.wait(time.Minute)
+			w.wantAccess(p, true)
+			w.wantPaidTime(p)
+		}
+		t.Run(thief, func(t *testing.T) { simulate(t, setup{}, test) })
+	}
 }
 
 func TestOrderIsUnfulfilledAfterTenMinutesUntilItsPassArrives(t *testing.T) {

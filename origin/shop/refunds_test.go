@@ -176,13 +176,13 @@ func TestPassThatCannotBeDeliveredIsRefundedAfterThreeDays(t *testing.T) {
 	}
 }
 
-func TestOnlyPaidTimeThatItsBuyerStillHasIsOwedAfterATakingBack(t *testing.T) {
+func TestOnlyPaidTimeThatIsLeftIsOwedAfterATakingBack(t *testing.T) {
 	simulate(t, setup{}, func(w *world) {
 		over := w.lapsed(w.sell("month"))
 		held, resold := w.bought(w.sell("")), w.bought(w.sell(""))
 		w.resell(resold)
 
-		for p, want := range map[purchase]int{held: 1, resold: 0, over: 0} {
+		for p, want := range map[purchase]int{held: 1, resold: 1, over: 0} {
 			if ids, err := w.cards.PaidFor(w.t.Context(), course, p.id, model.Wallet{}); err != nil || len(ids) != want {
 				w.t.Errorf("%+v is owed %v: %v", w.orderOf(p), ids, err)
 			}

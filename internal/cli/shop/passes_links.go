@@ -63,7 +63,7 @@ func languageFlag(cmd *cobra.Command, value *string) {
 }
 
 func passesReplaceCmd(api *kit.API) *cobra.Command {
-	return &cobra.Command{Use: "replace CONTRACT ORDER_ID", Short: "Print a new link for somebody who lost their passkey or mailbox",
+	return &cobra.Command{Use: "replace CONTRACT ORDER_ID", Short: "Take a lost or stolen pass from its holder, and print a new link for it",
 		Args: cobra.ExactArgs(2), Example: "  streamgate passes replace 0xe7f1… 1042",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			in := map[string]any{"order_id": args[1]}

@@ -26,6 +26,7 @@ type Options struct {
 	TaxBehavior    string
 	AsksForConsent bool
 	ConsentText    string
+	Notice         string
 	AsksForTaxID   bool
 	MakesInvoice   bool // for a single payment
 }
@@ -46,6 +47,7 @@ func (s *Server) readOptions(one *session, form url.Values) error {
 	o.TaxBehavior = form.Get(price + "[tax_behavior]")
 	o.AsksForConsent = form.Get("consent_collection[terms_of_service]") == "required"
 	o.ConsentText = form.Get("custom_text[terms_of_service_acceptance][message]")
+	o.Notice = form.Get("custom_text[submit][message]")
 	o.AsksForTaxID = form.Get("tax_id_collection[enabled]") == "true"
 	o.MakesInvoice = form.Get("invoice_creation[enabled]") == "true"
 

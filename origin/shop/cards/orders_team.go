@@ -10,6 +10,7 @@ import (
 	"github.com/streamgate/streamgate/origin/shop/cards/earnings"
 	"github.com/streamgate/streamgate/origin/shop/cards/entitlement"
 	"github.com/streamgate/streamgate/origin/shop/mail"
+	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
 // This file has what the team sees of orders, and does with them.
@@ -176,7 +177,7 @@ func (s *Service) PassOrderOf(contract model.Address, token string) string {
 }
 
 // PaidFor returns the ids of the orders whose money the seller would keep for nothing, if their pass were taken back now.
-// That is none if its buyer has transferred it, or if from is set and is another wallet.
+// That is none if from is set and is not the buyer's wallet.
 func (s *Service) PaidFor(ctx context.Context, contract model.Address, passOrder string, from model.Wallet) (ids []string, err error) {
 	h := s.newHolder(contract)
 	pass, _ := s.cfg.Passes.Holders.OfOrder(contract, passOrder) // it may not have been entered
@@ -190,7 +191,8 @@ func (s *Service) PaidFor(ctx context.Context, contract model.Address, passOrder
 
 	for _, f := range h.facts() {
 		o, _ := s.orderWith(f.ID)
-		if o.Contract == contract && o.Payment != "" && !o.IsLeftBehind && f.HasPaidTimeLeft(s.now()) {
+		exists := !pass.IsCancelled() || pass.Phase == passes.PhaseKept || f.Token.Substitute != ""
+		if exists && o.Contract == contract && o.Payment != "" && !o.IsLeftBehind && f.HasPaidTimeLeft(s.now()) {
 			ids = append(ids, f.ID)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/locale"
+	"github.com/streamgate/streamgate/origin/shop/cards/consent"
 	"github.com/streamgate/streamgate/origin/shop/cards/stripe"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
@@ -209,7 +210,7 @@ func (s *Service) newSession(sale Sale, name string, options Options, language l
 		Product: name, ProductID: sale.product(), Amount: sale.Price.Amount, Currency: sale.Price.Currency, Every: sale.Every,
 		Tax: sale.Tax, TaxOnTop: sale.TaxOnTop, PromotionCodes: sale.PromotionCodes,
 		Invoices: options.Invoices, Consent: options.Consent, ConsentText: s.consentText(options, language),
-		SuccessURL: s.URL(sale), CancelURL: s.URL(sale), OpenFor: checkoutTime,
+		Notice: consent.Notice(language), SuccessURL: s.URL(sale), CancelURL: s.URL(sale), OpenFor: checkoutTime,
 	}
 }
 

@@ -104,10 +104,10 @@ func (t *Tenure) whereabouts(mayBeStolen bool) string {
 	switch {
 	case t.Holder.IsZero():
 		return "Nobody has the pass now."
+	case t.isOrdered() && t.holding.order.Replacing:
+		return "The pass waits for whoever uses the new link. Cancelling the order would end that link too."
 	case !isHere && !t.holding.passedTo.IsZero():
 		return fmt.Sprintf("The pass was transferred or sold on the chain, and is now in %s, which may be somebody else's.", t.Holder)
-	case isHere && t.isOrdered() && t.holding.order.Replacing:
-		return "It keeps the pass until the new link is used. Cancelling the order would end that link too."
 	case isHere && mayBeStolen:
 		return "It still has the pass. Ask the buyer before you cancel the order: if the pass was stolen, replace its link instead."
 	case isHere:

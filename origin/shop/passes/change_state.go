@@ -84,6 +84,8 @@ type changeState struct {
 	change
 	owner   model.Wallet // that the origin last minted the pass to
 	leaving bool         // the pass is about to be taken back
+	// anywhere burns the pass in any wallet, because its order is cancelled or has a new link. A transfer must not save it.
+	anywhere bool
 }
 
 // holder returns the wallet whose pass the present round may burn.
@@ -123,7 +125,9 @@ func (s *changeState) onPaid(ev paid) effect {
 	s.Phase = minting
 	switch wasBurn := ev.to.IsZero(); {
 	case wasBurn:
-		if ev.from != s.holder() && ev.from != s.To { // a transfer has overtaken the burn
+		if s.anywhere {
+			s.Holder = ev.from
+		} else if ev.from != s.holder() && ev.from != s.To { // a transfer has overtaken the burn
 			s.Owed = ev.from
 		}
 		return awaitPayment{}
@@ -148,6 +152,10 @@ func (s *changeState) renewIfShort(ev passRead) effect {
 
 func (s *changeState) burnIfHeld(pass model.PassState) effect {
 	exists := !pass.Owner.IsZero()
+	if exists && s.anywhere {
+		s.Holder = pass.Owner
+	}
+
 	switch {
 	case exists && pass.Owner == s.recipient():
 		return s.conclude()
@@ -174,7 +182,7 @@ func (s *changeState) mintIfMissing(owner model.Wallet) effect {
 		return s.conclude()
 	case owner.IsZero():
 		return mintPass{model.PassState{Owner: s.recipient(), Expires: s.Expires}}
-	case owner == s.holder(): // a reorg has undone the burn, or has put a minting behind it
+	case owner == s.holder(), s.anywhere && s.recipient().IsZero(): // a reorg has undone the burn, or has put a minting behind it
 		return s.burnAgain(owner)
 	}
 	return s.conclude() // the recipient has passed it on, or a sale has used its id again

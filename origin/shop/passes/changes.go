@@ -54,12 +54,12 @@ type change struct {
 	To      model.Wallet // where a move leads
 	Passkey passkey.Key  // of To
 	ByList  bool         // an imported list has asked for the renewal
-	ByTeam  bool         // the move is by a replacement link
+	ByTeam  bool         // the move is because of a replacement link
 
 	// See change_state.go for the rest.
 	Phase  changePhase
 	Round  int          // how often the pass has had to be burnt again
-	Holder model.Wallet // whose pass is burnt in a later round
+	Holder model.Wallet // whose pass is burnt, if that may not be From
 	Owed   model.Wallet // a stranger whose pass a burn took, and who gets it back
 	Kept   bool         // it has ended with the pass in a stranger's wallet
 }

@@ -234,7 +234,11 @@ func (s Checkouts) MintAgain(contract model.Address, id string, expires time.Tim
 
 	// This is the second half of a move, to where the pass was.
 	burnt := c.passes[was.Number]
-	p, err := burnt.with(change{Kind: move, Phase: minting, From: burnt.owner(), To: burnt.owner(), Passkey: burnt.Passkey, Expires: expires})
+	back := change{Kind: move, Phase: minting, From: burnt.owner(), To: cmp.Or(burnt.last().Holder, burnt.owner()), Expires: expires}
+	if back.To == back.From {
+		back.Passkey = burnt.Passkey
+	}
+	p, err := burnt.with(back)
 	if err != nil {
 		return false, err
 	}

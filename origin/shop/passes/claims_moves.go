@@ -2,7 +2,9 @@ package passes
 
 import (
 	"cmp"
+	"encoding/binary"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -47,9 +49,17 @@ func (m Move) Hash() model.Hash {
 // owner returns the wallet that the origin last minted the pass to.
 func (p *pass) owner() model.Wallet { return cmp.Or(p.MovedTo, p.Wallet) }
 
-// moving returns where an unfinished move leads, zero if there is none.
+// parking returns where the pass waits for a replacement link to be used. Nobody can have the key of such an address. A
+// pass that was only burnt could not be renewed meanwhile, and a restored database would not find its expiry.
+func (p *pass) parking() model.Wallet {
+	at := model.Wallet{0xde, 0xad}
+	binary.BigEndian.PutUint64(at[len(at)-8:], uint64(p.Number))
+	return at
+}
+
+// moving returns where the unfinished moves lead, zero if there is none.
 func (p *pass) moving() model.Wallet {
-	for _, ch := range p.Changes {
+	for _, ch := range slices.Backward(p.Changes) {
 		if ch.Kind == move && ch.State.open() {
 			return ch.To
 		}
@@ -125,7 +135,7 @@ func (s Claims) startMove(c *collection, o order, to Recipient) (err error) {
 		return err
 	}
 
-	if to.Wallet != p.owner() {
+	if to.Wallet != cmp.Or(p.moving(), p.owner()) {
 		if p, err = p.with(change{Kind: move, From: p.owner(), To: to.Wallet, Passkey: to.Passkey.Key, ByTeam: o.Replacing}); err != nil {
 			return err
 		}

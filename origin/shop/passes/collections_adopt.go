@@ -154,7 +154,7 @@ func (c *collection) saltForPage(p *model.PassProfile) model.Hash {
 // comparison still reports that.
 func (c *collection) profileFrom(found model.PassProfile) *profile {
 	out := &profile{ProfileStatus: ProfileStatus{State: Done}}
-	wanted := Profile{Description: found.Description, Owner: found.Owner, RoyaltyBps: int(found.RoyaltyBps)}
+	wanted := Profile{Description: strings.TrimSuffix(found.Description, terms), Owner: found.Owner, RoyaltyBps: int(found.RoyaltyBps)}
 	if tidied, err := wanted.tidy(); err == nil {
 		out.Profile = tidied
 	}

@@ -22,6 +22,8 @@ const (
 	profileJob = "profile"
 	// profileTask is the number in the id of the task that sends them. No pass has it.
 	profileTask = -2
+	// terms ends a creator's description on the chain. The contract has its own sentence for an empty one.
+	terms = "\n\nIts creator can take this pass back from any holder, such as when its payment is refunded or disputed."
 )
 
 // Profile is what a creator tells wallets and marketplaces about a collection.
@@ -100,6 +102,9 @@ func (s *registry) pageOf(c *collection) string {
 // onChain returns a profile as the contract has it. Wallets keep a picture for as long as its URL is the same.
 func (p Profile) onChain(page string, version int) model.PassProfile {
 	out := model.PassProfile{Description: p.Description, Link: page, Owner: p.Owner, RoyaltyBps: uint16(p.RoyaltyBps)}
+	if p.Description != "" {
+		out.Description += terms
+	}
 	if page != "" {
 		out.Image = page + "/picture"
 	}
@@ -120,7 +125,7 @@ func (p profile) changesIn(found model.PassProfile, page string) string {
 		}
 		changes = append(changes, fmt.Sprintf("%s, a royalty of %g %%", owner, float64(found.RoyaltyBps)/100))
 	}
-	if found.Description != p.Description {
+	if strings.TrimSuffix(found.Description, terms) != p.Description {
 		changes = append(changes, "another description")
 	}
 

@@ -15,7 +15,7 @@ import (
 type Promise struct {
 	Token  string
 	Wallet model.Wallet // zero until a link is claimed
-	// Stays are the wallets in which the origin has put the pass, oldest first. The last one is Wallet.
+	// Stays are the wallets in which the origin has put the pass, oldest first. The last one is Wallet, unless it is parked.
 	Stays     []Stay
 	Passkey   bool
 	InAccount bool // Wallet is an email account, and so also that of a passkey
@@ -161,7 +161,7 @@ func staysOf(o *order, p *pass) []Stay {
 
 	explainMoves(stays, o, p)
 	markDisputes(stays, o, p)
-	return stays
+	return slices.DeleteFunc(stays, func(s Stay) bool { return s.Wallet == p.parking() })
 }
 
 // explainMoves fills in how and when the pass came to each wallet after the first. Only recent changes are stored.

@@ -98,12 +98,15 @@ func (c *collection) view(o *order) Order {
 		Contract: c.Contract, Token: strconv.FormatInt(o.Number, 10), Lasts: o.Lasts, NoResale: c.paid[o.Number].NoResale,
 		Secret: c.secret(o), Withheld: o.Withheld, HadLink: o.Generation > 0, Replaced: o.Generation > 1}
 	out.Language = o.Language
+	if status.Phase == PhaseReplacing {
+		out.Wallet = model.Wallet{}
+	}
 	out.InAccount = c.accounts[out.Wallet]
 
 	if p := c.passes[o.Number]; p == nil {
 		out.PaidUntil = o.PaidUntil
 		out.Lasts = o.lasts()
-	} else if p.onPasskey() {
+	} else if p.onPasskey() && !o.Replacing {
 		out.Passkey = o.credential(p)
 		out.MoveNonce = moveNonce(c, p, time.Now().Unix())
 	}

@@ -261,8 +261,8 @@ func (s Orders) EndLinks(contract model.Address, numbers []int64) error {
 	return nil
 }
 
-// Replace ends the link of an order, and returns a new one. If the pass was claimed, whoever uses the new link gets
-// it from the lost passkey or wallet, which works until then.
+// Replace ends the link of an order, and returns a new one. If the pass was claimed, it leaves its wallet at once,
+// and waits for whoever uses the new link.
 func (s Orders) Replace(contract model.Address, by account.Maker, id string) (Order, error) {
 	const op = "origin/shop/passes.Replace"
 	s.mu.Lock()
@@ -281,7 +281,7 @@ func (s Orders) Replace(contract model.Address, by account.Maker, id string) (Or
 		o.Replacing = c.passes[o.Number] != nil
 		o.nextLink()
 		o.Withheld = true
-		err = s.commit(c, &o)
+		err = s.commitAndPark(c, &o)
 	default:
 		err = fault.New(op, fault.Conflict, "the order is %s, so its link cannot be replaced", state)
 	}
@@ -289,4 +289,18 @@ func (s Orders) Replace(contract model.Address, by account.Maker, id string) (Or
 		return Order{}, fault.Wrap(op, err)
 	}
 	return c.view(&o), nil
+}
+
+// commitAndPark stores an order whose link was replaced, and begins to take its pass from its holder. Needs s.mu.
+func (s Orders) commitAndPark(c *collection, o *order) error {
+	p := c.passes[o.Number]
+	if p == nil || cmp.Or(p.moving(), p.owner()) == p.parking() {
+		return s.commit(c, o)
+	}
+
+	p, err := p.with(change{Kind: move, From: p.owner(), To: p.parking(), ByTeam: true})
+	if err != nil {
+		return err
+	}
+	return s.commit(c, o, p)
 }

@@ -18,11 +18,11 @@ const (
 	PhaseMinting
 	PhaseNotMinted // the contract has refused
 	PhaseHeld
-	PhaseReplacing // it is held, and an unused link will move it
+	PhaseReplacing // it is parked or on its way there, and an unused link will move it
 	PhaseMoving
 	PhaseBurning
 	PhaseNotBurnt  // the order is cancelled, but the contract has refused the burn
-	PhaseKept      // the order is cancelled, but somebody else has the pass
+	PhaseKept      // the order is cancelled, but somebody else has the pass; cancelling it again burns that
 	PhaseCancelled // the order is cancelled, and there is no pass
 	PhaseTakenBack // the pass is burnt, although no order was cancelled
 )
@@ -120,10 +120,10 @@ func phaseOf(o *order, p *pass, now time.Time) Phase {
 		return PhaseMinting
 	case p.State == Failed && !p.taken:
 		return PhaseNotMinted
-	case !p.moving().IsZero():
-		return PhaseMoving
 	case o != nil && o.Replacing:
 		return PhaseReplacing
+	case !p.moving().IsZero():
+		return PhaseMoving
 	}
 	return PhaseHeld
 }

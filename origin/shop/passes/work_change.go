@@ -25,6 +25,10 @@ type attempt struct {
 // change carries out the next change of a pass. p is a copy of its record.
 func (w work) change(ctx context.Context, p pass) due.Result {
 	a := &attempt{work: w, p: p, state: changeState{change: p.Changes[p.next()], owner: p.owner(), leaving: p.leaving()}}
+	w.mu.Lock()
+	a.state.anywhere = a.state.ByTeam || (a.state.Kind == takeBack && p.order != nil && p.order.Cancelled)
+	w.mu.Unlock()
+
 	err := a.run(ctx)
 	if err != nil && ctx.Err() != nil {
 		return due.Blocked // it stays as it is
@@ -83,8 +87,8 @@ func (a *attempt) job(at changePhase) sponsor.Job {
 	case at == minting:
 		job.Key += "/" + mintSuffix
 		job.Unlimited = true // somebody is without their pass
-	case ch.Kind == takeBack, ch.Kind == move && ch.leaving:
-		job.Unlimited = true // or a refunded buyer would watch until tomorrow
+	case ch.Kind == takeBack, ch.Kind == move && (ch.leaving || ch.To == a.p.parking()):
+		job.Unlimited = true // or a refunded buyer or a thief would watch until tomorrow
 	case ch.Kind == move:
 		job.Claim = job.Key
 	}
@@ -112,14 +116,13 @@ func (a *attempt) readPass(ctx context.Context) (event, error) {
 	return passRead{states[0], nextBlockTime(at)}, a.checkCurrent()
 }
 
-// followForgottenMove lets the team take back or replace a pass that has left its passkey since a restored backup. Only the
+// followForgottenMove lets the team take back a pass that has left its passkey since a restored backup. Only the
 // origin can have moved it. Other moves do not follow, because the earlier passkey or mailbox may be a thief's.
 func (a *attempt) followForgottenMove(ctx context.Context, now model.PassState) error {
 	ch := &a.state
-	isTeams := ch.Kind == takeBack || ch.ByTeam
 	expectsPasskey := ch.Phase == checking && a.p.onPasskey() && ch.holder() == a.p.owner()
 	isElsewhere := !now.Owner.IsZero() && now.Owner != ch.holder() && now.Owner != ch.recipient()
-	if !isTeams || !expectsPasskey || !isElsewhere {
+	if ch.Kind != takeBack || ch.anywhere || !expectsPasskey || !isElsewhere {
 		return nil
 	}
 

@@ -315,9 +315,9 @@ func afterRestore(t *testing.T, downtime time.Duration) {
 
 	restore()
 	w.awaitCardOrder(takenBack, "fulfilled")
-	w.awaitOrder(resold.id(), "kept")
+	w.awaitOrder(resold.id(), "cancelled")
 	w.wantFates(append(all, later...), 2)
-	for wallet, want := range map[common.Address]int64{newOwner: 1, resold.address: 0, takenBack.address: 0, thief: 0} {
+	for wallet, want := range map[common.Address]int64{newOwner: 0, resold.address: 0, takenBack.address: 0, thief: 0} {
 		if got := w.passesOf(wallet); got != want {
 			t.Errorf("%s has %d passes, want %d", wallet, got, want)
 		}

@@ -286,7 +286,7 @@ func TestBurnThatAReorgPutsBehindATransferIsMadeGood(t *testing.T) {
 			o := w.claimed("1", w.viewer.address)
 			expires := w.expiryOf(o)
 			w.chain.Pause()
-			w.must(w.cancel("1"))
+			w.must(w.post("/v1/passes/"+w.pass+":takeBack", map[string]string{"token_id": o.tokenID().String()}, nil))
 			w.awaitPending(1)
 			w.chain.Mine()
 			w.awaitOrder("1", "cancelled")
@@ -297,11 +297,10 @@ func TestBurnThatAReorgPutsBehindATransferIsMadeGood(t *testing.T) {
 			w.chain.Reorg(rpctest.Reorg{Depth: 1, First: []*types.Transaction{w.sign(w.viewer, 0, gwei(1), transfer)}})
 			w.chain.Resume()
 			w.must(w.origin.Start())
-			w.awaitOrder("1", "kept")
+			w.awaitEvent(model.PassKept)
 			if w.wantOwner(o, eve); w.expiryOf(o) != expires {
 				t.Errorf("the pass expires at %d, want %d", w.expiryOf(o), expires)
 			}
-			w.awaitEvent(model.PassKept)
 		})
 	}
 }

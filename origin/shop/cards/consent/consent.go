@@ -1,4 +1,4 @@
-// Package consent has the sentence that buyers accept on Stripe's page.
+// Package consent has the sentences that buyers read and accept on Stripe's page.
 package consent
 
 import (
@@ -28,6 +28,18 @@ func usual(language locale.Language) string {
 			"Sei que com isso perco meu direito de arrependimento.",
 		"zh": "我接受[条款]({terms})，并要求立即观看。我知道这将使我失去撤回购买的权利。",
 	}[language], "I accept the [terms]({terms}) and want to watch at once. I know that this ends my right to withdraw.")
+}
+
+// Notice tells buyers that a pass goes with its money.
+func Notice(language locale.Language) string {
+	return cmp.Or(map[locale.Language]string{
+		"de": "Wird diese Zahlung erstattet oder zurückgebucht, endet der Pass, auch wenn er weitergegeben wurde.",
+		"es": "Si este pago se reembolsa o se disputa, el pase termina, aunque se haya transferido.",
+		"fr": "Si ce paiement est remboursé ou contesté, le pass prend fin, même s’il a été transféré.",
+		"ja": "この支払いが返金またはチャージバックされた場合、パスは譲渡後であっても無効になります。",
+		"pt": "Se este pagamento for reembolsado ou contestado, o passe termina, mesmo que tenha sido transferido.",
+		"zh": "如果这笔付款被退款或拒付，即使通行证已转让，也会失效。",
+	}[language], "If this payment is refunded or disputed, the pass ends, even if it has been passed on.")
 }
 
 // Text returns the sentence in Markdown, with a link to the terms. own is the seller's, and may be empty.

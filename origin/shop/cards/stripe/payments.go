@@ -29,6 +29,7 @@ type NewSession struct {
 	Invoices       bool              // with the buyer's address and tax id, also for a single payment
 	Consent        bool              // the buyer must tick a box
 	ConsentText    string            // beside that box, in Markdown; empty for Stripe's own sentence
+	Notice         string            // above the button that pays
 	Metadata       map[string]string // of the session
 	Labels         map[string]string // the metadata of its payment or subscription
 	SuccessURL     string
@@ -95,6 +96,9 @@ func (n NewSession) addOptions(form url.Values) {
 
 	if n.Consent {
 		form.Set("consent_collection[terms_of_service]", "required")
+	}
+	if n.Notice != "" {
+		form.Set("custom_text[submit][message]", n.Notice)
 	}
 	if n.ConsentText != "" {
 		form.Set("custom_text[terms_of_service_acceptance][message]", n.ConsentText)

@@ -227,7 +227,7 @@ export function LinkLine({ contract, lasts, term, sendsMail, link: l, isReplaced
       {asked === 'replace' && (
         <Confirm
           question={t(
-            'Has {who} lost their passkey or wallet? The old link ends, and whoever uses the new one gets the pass.',
+            'Has {who} lost their passkey or wallet? The old link ends, whoever has the pass loses it now, and whoever uses the new link gets it.',
             { who },
           )}
           yes={t('Create a new link')}
