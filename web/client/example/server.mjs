@@ -28,7 +28,8 @@ async function answer(req, body) {
     }
     case 'POST /watch': { // the player asks for a session, or links the member's wallet first
       if (!who) return [401, '{}'];
-      const { status, body: session } = await gate.answerPlayer(body, { external_id: who, video: VIDEO, viewer_address: req.socket.remoteAddress });
+      const video = new URL(req.url, 'http://club').searchParams.get('video') ?? VIDEO;
+      const { status, body: session } = await gate.answerPlayer(body, { external_id: who, video, viewer_address: req.socket.remoteAddress });
       if (session.session) watching.set(session.session, who);
       return [status, JSON.stringify(session), { 'Content-Type': 'application/json' }];
     }

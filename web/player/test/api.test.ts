@@ -106,12 +106,32 @@ describe('a player whose site opens the sessions', () => {
     await api.signIn('0xabc', 1, async (m) => `signed ${m}`);
     await api.open('v1');
     expect(calls.map(([url, { body }]) => [url, body])).toEqual([
-      ['https://club.example/watch', null],
+      ['https://club.example/watch?video=v1', null],
       ['https://club.example/watch', '{"address":"0xabc","chain_id":1,"contract_account":false}'],
       ['https://club.example/watch', '{"message":"sign me","signature":"signed sign me"}'],
-      ['https://club.example/watch', null],
+      ['https://club.example/watch?video=v1', null],
     ]);
     for (const [, { headers }] of calls) expect(headers).not.toHaveProperty('Authorization');
+  });
+
+  it('adds the video to the address, unless the site has put one there', () => {
+    const asked = (backend: string) => new Api('https://edge.example', { backend }).sessions('v2');
+    expect(asked('https://club.example/watch?a=b%20c')).toBe('https://club.example/watch?a=b%20c&video=v2');
+    expect(asked('https://club.example/watch?video=oars')).toBe('https://club.example/watch?video=oars');
+  });
+
+  it.each(['open', 'openWhenAdmitted'] as const)('%s closes and refuses a session for another video', async (open) => {
+    const events = 'https://edge.example/v1/sessions/s/events?ticket=t';
+    const fetch = vi.fn(async () => json(201, { video: 'v1', events }));
+    vi.stubGlobal('fetch', fetch);
+    const api = new Api('https://edge.example', { backend: 'https://club.example/watch' });
+
+    await expect(api[open]('v1')).resolves.toMatchObject({ video: 'v1' });
+    await expect(api[open]('v2')).rejects.toMatchObject({ kind: 'other-video' });
+    expect(fetch).toHaveBeenLastCalledWith(
+      'https://edge.example/v1/sessions/s?ticket=t',
+      expect.objectContaining({ method: 'DELETE' }),
+    );
   });
 
   it('keeps the login of the other players on the page', () => {

@@ -93,6 +93,9 @@ export class Problem extends Error {
   }
 }
 
+/** The kind of the player's own refusal of a session. */
+export const otherVideo = 'other-video';
+
 /** Upper bound for any Retry-After. */
 const maxRetryAfter = 120_000; // ms
 
@@ -178,8 +181,14 @@ export class Api {
 
   /** The path that opens sessions. */
   sessions(video: string, parameter = ''): string {
+    if (this.backend) {
+      const url = new URL(this.backend);
+      if (!url.searchParams.has('video')) url.search += `${url.search && '&'}video=${encodeURIComponent(video)}`;
+      return url.href;
+    }
+
     const query = [this.site, this.early && `early=${this.early}`, parameter].filter(Boolean).join('&');
-    return this.backend || `/v1/videos/${encodeURIComponent(video)}/sessions${query && '?'}${query}`;
+    return `/v1/videos/${encodeURIComponent(video)}/sessions${query && '?'}${query}`;
   }
 
   /** For an announced video: whether requests open a session that waits, or only ask what the gate will decide. */
@@ -265,11 +274,18 @@ export class Api {
     try {
       const opened = await read<Opened>(await (begun ?? this.send('POST', path)));
       if (this.account.token && opened.login) this.account.token = opened.login.token;
-      return opened;
+      return this.checked(opened, video);
     } catch (e) {
-      if (e instanceof Problem && e.edges.length > 0) return elsewhere(path, e);
+      if (e instanceof Problem && e.edges.length > 0) return this.checked(await elsewhere(path, e), video);
       throw e;
     }
+  }
+
+  /** Closes and refuses a session that a site's backend has opened for another video. */
+  private checked(opened: Opened, video: string): Opened {
+    if (!this.backend || !opened.video || opened.video === video) return opened;
+    this.closeOnUnload(opened.events);
+    throw new Problem(409, otherVideo, 'This site opened another video than the one on this page.');
   }
 
   /** Signs in with a token that another device approved. Browsers also have it as a cookie. */
@@ -279,7 +295,7 @@ export class Api {
 
   /** Opens a session as soon as the gate admits the wallet. Fails with the latest refusal if that takes too long. */
   async openWhenAdmitted(video: string): Promise<Opened> {
-    return this.call('POST', this.sessions(video, 'wait=20'), undefined, waitTimeout);
+    return this.checked(await this.call('POST', this.sessions(video, 'wait=20'), undefined, waitTimeout), video);
   }
 
   /** The state of a session. The URL of its events carries the ticket. */

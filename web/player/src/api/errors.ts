@@ -1,4 +1,4 @@
-import { Problem } from './api';
+import { otherVideo, Problem } from './api';
 import { isOutdated, outdatedText } from '../browser/outdated';
 import { spoken, t } from '../lang';
 import { WalletError } from '../signin/walleterror';
@@ -32,6 +32,8 @@ function refusal(kind: string): string {
   switch (kind) {
     case 'not-found':
       return t('This video does not exist.');
+    case otherVideo:
+      return t('This site opened another video than the one on this page.');
     case 'too-many':
       return t('The server is busy. The player tries again by itself.');
   }

@@ -2,7 +2,7 @@
 // The edge renews a session that is in use.
 import type { Prefetched } from '../playback/prefetch';
 import { FirstFrame } from '../playback/reports/firstframe';
-import { type Opened, Problem, type Refusal, type SessionInfo } from '../api/api';
+import { type Opened, otherVideo, Problem, type Refusal, type SessionInfo } from '../api/api';
 import { isPreview } from '../preview/id';
 import { positionUrlOf, Route } from './edges';
 import { isTemporary, words } from '../api/errors';
@@ -94,8 +94,8 @@ export class Session {
         return;
       } catch (e) {
         if (this.openings !== openings || (e instanceof Problem && signsIn(e))) return;
-        const isUpcoming = e instanceof Problem && e.kind === upcoming;
-        if (this.isRemoved(e) || this.cannotWait(e) || isUpcoming) return this.refused(e);
+        const endsWait = e instanceof Problem && [upcoming, otherVideo].includes(e.kind);
+        if (this.isRemoved(e) || this.cannotWait(e) || endsWait) return this.refused(e);
         if (e instanceof Problem && e.kind === 'denied') this.deniedAgain(e);
       }
       // The server waited before it refused. One that does not, or has trouble, gets pauses.
