@@ -67,7 +67,7 @@ export class StreamgatePlayer extends HTMLElement {
     this.viewing?.screen.video.pause();
   }
 
-  /** Ends the login and the session. */
+  /** Ends the session and the login. Rejects if the login goes on. */
   async signOut(): Promise<void> {
     await this.viewing?.login.signOut();
   }

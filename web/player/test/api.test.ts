@@ -39,6 +39,21 @@ describe('the API', () => {
     expect(await repeats(pending)).toEqual(['b', 'c'].map((e) => [`https://${e}/v1/auth/logout`, { Authorization: 'Bearer t' }]));
   });
 
+  it('reports a failed sign-out, and keeps the token for the next attempt', async () => {
+    const sent: unknown[] = [];
+    const statuses = [503, 401];
+    vi.stubGlobal('fetch', async (_: string, init: RequestInit) => {
+      sent.push(init.headers);
+      return Response.json({}, { status: statuses.shift() ?? 204 });
+    });
+    const api = new Api();
+    api.use('tok');
+
+    await expect(api.signOut()).rejects.toThrow();
+    await api.signOut(); // a login that has expired is no failure
+    expect(sent).toEqual([{ Authorization: 'Bearer tok' }, { Authorization: 'Bearer tok' }]);
+  });
+
   it('closes the session when the page unloads', () => {
     const calls: [string, RequestInit][] = [];
     vi.stubGlobal('fetch', async (url: string, init: RequestInit) => {

@@ -254,13 +254,10 @@ export class Api {
     this.account.token = (await this.call<{ token: string }>('POST', '/v1/auth/codes/use', { code, secret })).token;
   }
 
-  /** Ends the login and all its sessions on every edge. */
+  /** Ends the login and all its sessions on every edge. After a failure the token is kept, for the next attempt. */
   async signOut(): Promise<void> {
-    try {
-      await endLogin(this.url(`/v1/auth/logout${this.about}`), this.headers());
-    } finally {
-      this.forget();
-    }
+    await endLogin(this.url(`/v1/auth/logout${this.about}`), this.headers());
+    this.forget();
   }
 
   /** Ends the login of another screen. */
@@ -331,6 +328,7 @@ const bearer = (token: string) => ({ Authorization: `Bearer ${token}` });
 /** Signs out. If that edge reaches no origin, repeats it at the others, or at the same address behind a balancer. */
 async function endLogin(url: string, headers: Record<string, string>): Promise<void> {
   const resp = await request('POST', url, headers);
+  if (resp.status === 401) return; // the login has ended already
   await read(resp);
   const list = (name: string) => resp.headers.get(`Streamgate-${name}`)?.split(', ');
   if (!list('Sign-Out')) return;

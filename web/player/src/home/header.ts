@@ -2,6 +2,7 @@
 import { t } from '../lang';
 import { notedAccount } from '../passkey/known';
 import { emailAccount } from '../signin/emailstate';
+import { stillSignedIn } from '../signin/signout';
 import { short } from '../text/short';
 import { el, make } from '../ui/dom';
 
@@ -18,4 +19,16 @@ export function showAccount(wallet: string, { accountPage, offersSignIn }: Site)
 
   el('sign-out').hidden = !wallet;
   el('sign-in').hidden = !!wallet || !offersSignIn;
+}
+
+/** Has the button for signing out call `signOut`, and says so below the header if that fails. */
+export function onSignOut(signOut: () => Promise<void>): void {
+  const failure = make('p', { role: 'alert', class: 'sign-out-failed' });
+  el('sign-out').addEventListener('click', () => {
+    failure.remove();
+    signOut().catch(() => {
+      failure.textContent = stillSignedIn();
+      el('sign-out').closest('header')?.after(failure);
+    });
+  });
 }

@@ -6,7 +6,7 @@ import type { Library } from './library';
 import type { HomeLogin, SignInFacts } from './login';
 import { type Listed, type Opening, type Shown, type Site, type Viewer, arrange } from './list';
 import type { Offers } from './offers';
-import { showAccount } from './header';
+import { onSignOut, showAccount } from './header';
 import type { Buy } from './passes';
 import { el } from '../ui/dom';
 import * as view from './view';
@@ -49,7 +49,7 @@ class HomePage {
     await this.list(early.list);
     this.enter = Promise.all([login, demo]).then(([m, d]) => m.homeLogin(this.api, d, this.signInFacts(), () => void this.refresh()));
     el('sign-in').addEventListener('click', () => void this.enter?.then((e) => e.open()));
-    el('sign-out').addEventListener('click', () => void this.signOut());
+    onSignOut(() => this.signOut());
     window.addEventListener('pageshow', (e) => e.persisted && void this.recheck()); // back from a video
     const { asked } = this;
     const [viewer] = await Promise.all([this.ask(early), passes]);

@@ -95,8 +95,8 @@ export function homeLogin(api: Api, demo: DemoConfig | null, site: SignInFacts, 
     resume: () => login.email.resume(),
     walletOf: (account) => login.walletOf(account),
     async signOut() {
+      await api.signOut();
       noteEmailAccount('');
-      await api.signOut().catch(() => undefined);
       close();
     },
   };

@@ -1,5 +1,6 @@
 // The screens that this phone opened: the viewer can stop them here.
 import type { Api } from '../api/api';
+import { t } from '../lang';
 import { el, make } from '../ui/dom';
 import { deviceText } from './codetexts';
 import { linkTexts as say } from './linktexts';
@@ -45,7 +46,9 @@ export function showScreens(api: Api): void {
   section.hidden = all.length === 0;
   const item = (o: Opened): HTMLElement => {
     const stop = make('button', { type: 'button', 'data-action': 'stop' }, say.stop);
+    const failure = make('span', { role: 'alert' }, t('That screen could not be stopped. Try again.'));
     stop.addEventListener('click', () => {
+      failure.remove();
       stop.disabled = true;
       api.signOutWith(o.token).then(
         () => {
@@ -54,6 +57,7 @@ export function showScreens(api: Api): void {
         },
         () => {
           stop.disabled = false;
+          stop.after(failure);
         },
       );
     });

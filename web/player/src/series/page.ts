@@ -1,7 +1,7 @@
 // The page of a series, which sells it to strangers and leads customers to their next episode. The edge makes it from
 // the home page.
 import { Api, Problem, problemOf, request } from '../api/api';
-import { showAccount } from '../home/header';
+import { onSignOut, showAccount } from '../home/header';
 import type { Library } from '../home/library';
 import type { HomeLogin } from '../home/login';
 import { showMissing } from '../home/missing';
@@ -43,7 +43,7 @@ export class SeriesPage {
   async run(): Promise<void> {
     const details = Promise.race([this.askAboutViewer(), pause(detailsWithin)]);
     el('sign-in').addEventListener('click', () => void this.login?.then((ways) => ways.open()));
-    el('sign-out').addEventListener('click', () => void this.signOut());
+    onSignOut(() => this.signOut());
     // Back from an episode, or from the checkout.
     addEventListener('pageshow', (e) => e.persisted && void this.askAboutViewer());
 
@@ -142,11 +142,9 @@ export class SeriesPage {
 
   private async signOut(): Promise<void> {
     forgetVisits();
-    if (this.login) await (await this.login).signOut();
-    else
-      await this.api.signOut().then(
-        () => this.askAboutViewer(),
-        () => undefined,
-      );
+    if (this.login) return (await this.login).signOut();
+
+    await this.api.signOut();
+    await this.askAboutViewer();
   }
 }

@@ -19,6 +19,7 @@ import { isTV } from '../ui/tv';
 import { arrange, type Situation } from './arrange';
 import { emailAccount, noteEmailAccount } from './emailstate';
 import { EmailWay } from './emailway';
+import { stillSignedIn } from './signout';
 import { isPhone } from './walletapps';
 import { WalletError } from './walleterror';
 import { demoWallets, discover, injected, type Wallet } from './wallets';
@@ -358,13 +359,19 @@ export class Login {
     this.parts.screen.showChoices(owners.choices(this.wallets, (w) => void this.collect(p, w), other));
   }
 
-  /** Ends the login and the session. */
+  /** Ends the session and the login. Rejects if the login goes on. */
   async signOut(): Promise<void> {
     const old = this.parts.session.events;
-    noteEmailAccount('');
     this.parts.session.leave();
     if (old) await this.parts.api.close(old).catch(() => undefined); // otherwise it expires
-    await this.parts.api.signOut().catch(() => undefined);
+    try {
+      await this.parts.api.signOut();
+    } catch (e) {
+      this.parts.store.send({ type: 'failed', detail: stillSignedIn() });
+      throw e;
+    }
+
+    noteEmailAccount('');
     this.wallet = undefined;
     this.account = '';
     this.tell('');

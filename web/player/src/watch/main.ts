@@ -21,7 +21,7 @@ const heard: { [K in keyof HostEvents]: (detail: HostEvents[K]) => void } = {
   facts: page.showVideo,
   account: page.showWho,
 };
-el('sign-out').addEventListener('click', () => void player.signOut());
+el('sign-out').addEventListener('click', () => void player.signOut().catch(() => undefined)); // the player says so
 el('skip').addEventListener('click', (e) => {
   e.preventDefault();
   player.focus();

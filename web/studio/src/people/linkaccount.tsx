@@ -1,7 +1,7 @@
 // Lets a member switch to single sign-on.
 import type { JSX } from 'preact';
 import { t } from '../lang';
-import { signOut } from '../signin/login';
+import { SignOutButton } from '../signin/signout';
 import { goToProvider, type Provider, whyRefused } from '../signin/sso';
 import { useAct } from '../use';
 
@@ -14,7 +14,6 @@ interface Props {
 export function LinkAccount({ provider: { name, url }, isRecent }: Props): JSX.Element {
   const act = useAct();
   const link = (): void => void act.run(() => goToProvider({ link: true }));
-  const signInAgain = (): void => void signOut().then(() => location.reload());
   const isHere = url === location.origin;
 
   return (
@@ -27,9 +26,10 @@ export function LinkAccount({ provider: { name, url }, isRecent }: Props): JSX.E
       </p>
       <p class="buttons">
         {!isHere && <a href={url}>{t('This works only at {url}.', { url })}</a>}
-        {isHere && (
-          <button type="button" disabled={act.busy} onClick={isRecent ? link : signInAgain}>
-            {isRecent ? t('Link your account') : t('Sign in again to link your account')}
+        {isHere && !isRecent && <SignOutButton label={t('Sign in again to link your account')} />}
+        {isHere && isRecent && (
+          <button type="button" disabled={act.busy} onClick={link}>
+            {t('Link your account')}
           </button>
         )}
       </p>

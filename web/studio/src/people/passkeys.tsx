@@ -6,7 +6,7 @@ import type { components } from '../../../client/package/schema';
 import { call } from '../api';
 import { day, relative } from '../format';
 import { t } from '../lang';
-import { signOut } from '../signin/login';
+import { SignOutButton } from '../signin/signout';
 import { addPasskey, type Challenge, deviceName, getChallenge, obstacle } from '../signin/passkey';
 import { useProvider } from '../signin/sso';
 import type { Me } from '../types';
@@ -79,9 +79,7 @@ export function Passkeys({ me }: { me: Me }): JSX.Element {
       {blocked && <p class="note lower">{blocked}</p>}
       {!blocked && !isRecent && (
         <p class="buttons lower">
-          <button type="button" class="main" onClick={() => void signOut().then(() => location.reload())}>
-            {t('Sign in again to add a passkey')}
-          </button>
+          <SignOutButton class="main" label={t('Sign in again to add a passkey')} />
         </p>
       )}
       {!blocked && isRecent && (

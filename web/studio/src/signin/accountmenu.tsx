@@ -3,18 +3,10 @@ import type { JSX } from 'preact';
 import { short } from '../../../player/src/text/short';
 import { t } from '../lang';
 import { to } from '../route';
-import { signOut } from './login';
+import { SignOutButton } from './signout';
 import { promptNextTime, useProvider } from './sso';
 import type { Me } from '../types';
 import { Menu } from '../ui/menu';
-import { mayLeave } from '../saving/unsaved';
-
-async function leave(): Promise<void> {
-  if (!(await mayLeave())) return;
-  await signOut();
-  promptNextTime();
-  location.reload();
-}
 
 export function AccountMenu({ me }: { me: Me }): JSX.Element {
   const provider = useProvider();
@@ -23,9 +15,7 @@ export function AccountMenu({ me }: { me: Me }): JSX.Element {
     <Menu class="account" label={me.name || (me.wallet ? short(me.wallet) : t('Operator'))}>
       {hasPasskeys && <a href={to('passkeys')}>{t('Your passkeys')}</a>}
       {hasPasskeys && provider && <a href={to('passkeys')}>{t('Switch to single sign-on')}</a>}
-      <button type="button" onClick={() => void leave()}>
-        {t('Sign out')}
-      </button>
+      <SignOutButton label={t('Sign out')} done={promptNextTime} />
     </Menu>
   );
 }

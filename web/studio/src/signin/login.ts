@@ -67,6 +67,7 @@ export function wallets(found: (all: Wallet[]) => void, off: AbortSignal): void 
   if (all.length === 0 && only) found([only]);
 }
 
+/** Rejects if the session goes on. */
 export async function signOut(): Promise<void> {
-  await call('POST', '/v1/logout').catch(() => undefined); // the cookie also ends by itself
+  await call('POST', '/v1/logout');
 }
