@@ -84,5 +84,6 @@ func (o *Outbox) writeMoved(l *letter, stranded []passes.Purchase) {
 	l.addNames(stranded[:min(len(stranded), maxListed)])
 	l.addLink(l.origin+"/recover#"+o.cfg.Buyers.RescueToken(refOf(stranded[0].Order)),
 		"Open this link to create it. It costs nothing, and you keep everything that you have paid for:")
-	l.add("The link works until you use it. Whoever has it can take your passes, so do not forward this email.")
+	l.add("The link works for 7 days. Whoever has it can take your passes, so do not forward this email.")
+	l.addLink(l.origin+"/recover", "After that, ask for a new one here:")
 }

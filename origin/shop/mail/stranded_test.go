@@ -88,16 +88,24 @@ func TestMailboxGetsStrandedPassOnlyWithConsent(t *testing.T) {
 	}
 }
 
-func TestLinkForStrandedPassDoesNotExpire(t *testing.T) {
+func TestLinkForStrandedPassExpires(t *testing.T) {
 	o := open(t, 100)
 	o.strand(o.order("1", "ida@yard.example"))
 	o.wantTold(1)
 	token := o.tokens()[0]
+	if text := o.box.Messages()[0].Text; !strings.Contains(text, "/recover\n") && !strings.Contains(text, "/recover\r\n") {
+		t.Errorf("the email does not say where to get a new link: %s", text)
+	}
 
-	later := time.Now().AddDate(0, 6, 0)
+	sent := time.Now()
 	synctest.Test(t, func(t *testing.T) {
-		time.Sleep(time.Until(later))
+		time.Sleep(time.Until(sent.AddDate(0, 0, 6)))
 		_, err := o.orders.Buyers.Recoverable(token)
 		must(t, err)
+
+		time.Sleep(48 * time.Hour)
+		if _, err := o.orders.Buyers.Recoverable(token); err == nil {
+			t.Error("the link works after eight days")
+		}
 	})
 }

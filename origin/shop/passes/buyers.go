@@ -105,7 +105,7 @@ func (s Buyers) NoteLanguage(email string, language locale.Language) error {
 func (s Buyers) RecoveryToken(ref OrderRef) string { return s.newToken(ref, forRecovery) }
 
 // RescueToken returns a token for all stranded passes with the address of an order, even if their recovery is off. It works
-// until they have moved, or the domain changes again.
+// for RescueTime, unless they have moved or the domain has changed again.
 func (s Buyers) RescueToken(ref OrderRef) string { return s.newToken(ref, forRescue) }
 
 func (s Buyers) newToken(ref OrderRef, p purpose) string {

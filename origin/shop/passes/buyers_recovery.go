@@ -18,6 +18,8 @@ import (
 const (
 	// RecoveryTime is how long the token in an email works.
 	RecoveryTime = 30 * time.Minute
+	// RescueTime is how long that for stranded passkeys works. Its email comes unasked, so it may be read days later.
+	RescueTime = 7 * 24 * time.Hour
 	// RecoveryHold is how long a recovered pass cannot move to a wallet, from where a thief could sell it.
 	RecoveryHold = 7 * 24 * time.Hour
 	// maxRecovered limits the passes of one recovery, which are written in one transaction.
@@ -87,7 +89,7 @@ func (s Buyers) readToken(token string) (l link, p purpose, issued time.Time, er
 	issued = time.UnixMilli(int64(binary.BigEndian.Uint64(raw[issuedAt:])))
 	is := func(p purpose) bool { return found && hmac.Equal([]byte(token), []byte(s.token(l, p, issued))) }
 	switch {
-	case is(forRescue):
+	case is(forRescue) && time.Since(issued).Abs() <= RescueTime:
 		return l, forRescue, issued, nil
 	case is(forRecovery) && time.Since(issued).Abs() <= RecoveryTime:
 		return l, forRecovery, issued, nil
