@@ -142,7 +142,7 @@ func start(t *testing.T, dir string, name model.NodeName, options ...option) *or
 	}
 	o.addr = ln.Addr().String()
 	cfg := admission.Config{Self: admission.Node{Name: name, Roles: []model.Role{model.OriginRole}, Domain: "origin.example", Hosts: []string{"origin.example"}, PeerAddr: o.addr, GossipAddr: o.addr},
-		Files: o.files, Certs: certs, Log: zaptest.NewLogger(t, zaptest.Level(zap.WarnLevel)),
+		Files: o.files, Certs: certs, Secrets: sealer(t), Log: zaptest.NewLogger(t, zaptest.Level(zap.WarnLevel)),
 		Audit: func(context.Context, string, model.NodeName, error) error { return nil }}
 	for _, set := range options {
 		set(&cfg)

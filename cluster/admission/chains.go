@@ -1,6 +1,7 @@
 package admission
 
 import (
+	"encoding/json"
 	"slices"
 	"time"
 
@@ -10,6 +11,53 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )
+
+// The rows with the chains. The URLs of providers often contain keys, so chainsKey is sealed.
+const (
+	chainsKey      = "sealed_chains"
+	plainChainsKey = "chains" // as release 0.6 writes it
+)
+
+// Sealer encrypts rows with the origin's master key. about names the row.
+type Sealer interface {
+	Seal(secret []byte, about string) []byte
+	Open(sealed []byte, about string) ([]byte, error)
+}
+
+type chainsRow struct {
+	YAML  string `json:"yaml"`
+	SetAt int64  `json:"set_at_unix_millis"`
+}
+
+func (r *Registry) readChains(sealed []byte) error {
+	raw, err := r.secrets.Open(sealed, chainsKey)
+	if err != nil {
+		return err
+	}
+	return json.Unmarshal(raw, &r.chains)
+}
+
+// mergeChains stores chains that are newer than the known ones. It needs r.mu.
+func (r *Registry) mergeChains(next chainsRow) error {
+	if next.SetAt <= r.chains.SetAt {
+		return nil
+	}
+
+	raw, _ := json.Marshal(next) // has only text and a number
+	if err := r.store.Put([]byte(chainsKey), r.secrets.Seal(raw, chainsKey)); err != nil {
+		return err
+	}
+	r.chains = next
+	return nil
+}
+
+// sealPlainChains replaces the row in plain text. After a rollback, either row may be the newer one.
+func (r *Registry) sealPlainChains(plain chainsRow) error {
+	if err := r.mergeChains(plain); err != nil {
+		return err
+	}
+	return r.store.Purge([]byte(plainChainsKey))
+}
 
 // chainsFile is the setting "chains" in a file of its own.
 type chainsFile struct {

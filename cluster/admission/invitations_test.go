@@ -72,6 +72,7 @@ type noDisk struct{}
 
 func (noDisk) Put(_, _ []byte) error                                     { return nil }
 func (noDisk) Delete([]byte) error                                       { return nil }
+func (noDisk) Purge([]byte) error                                        { return nil }
 func (noDisk) Scan(_, _ []byte, _ func(_, _ []byte) (bool, error)) error { return nil }
 
 func TestOnlyOpenInvitationsCountTowardsTheLimit(t *testing.T) {
@@ -85,7 +86,7 @@ func TestOnlyOpenInvitationsCountTowardsTheLimit(t *testing.T) {
 		"revoked": {maxInvitations, Invitation{ExpiresAt: now.Add(time.Hour), Revoked: true}, true},
 		"expired": {maxInvitationRecords, Invitation{ExpiresAt: now.Add(-time.Hour)}, true},
 	} {
-		r, err := OpenRegistry(noDisk{})
+		r, err := OpenRegistry(noDisk{}, nil)
 		if err != nil {
 			t.Fatal(err)
 		}

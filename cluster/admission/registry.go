@@ -30,6 +30,8 @@ const (
 type Store interface {
 	Put(key, value []byte) error
 	Delete(key []byte) error
+	// Purge also removes the row's values from the files.
+	Purge(key []byte) error
 	Scan(prefix, from []byte, fn func(key, value []byte) (bool, error)) error
 }
 
@@ -115,7 +117,8 @@ type Records struct {
 // Registry has the invitations and the admitted nodes. All origins have a copy: Merge is
 // commutative, associative and idempotent. Safe for concurrent use.
 type Registry struct {
-	store Store
+	store   Store
+	secrets Sealer
 
 	mu          sync.Mutex // guards all below, and keeps writes in order
 	nodes       map[model.NodeName]Node
@@ -123,14 +126,10 @@ type Registry struct {
 	chains      chainsRow
 }
 
-type chainsRow struct {
-	YAML  string `json:"yaml"`
-	SetAt int64  `json:"set_at_unix_millis"`
-}
-
 // OpenRegistry reads the registry.
-func OpenRegistry(s Store) (*Registry, error) {
-	r := &Registry{store: s, nodes: map[model.NodeName]Node{}, invitations: map[string]Invitation{}}
+func OpenRegistry(s Store, secrets Sealer) (*Registry, error) {
+	var plain *chainsRow
+	r := &Registry{store: s, secrets: secrets, nodes: map[model.NodeName]Node{}, invitations: map[string]Invitation{}}
 	err := s.Scan(nil, nil, func(key, value []byte) (bool, error) {
 		kind, name, _ := strings.Cut(string(key), "/")
 		switch kind {
@@ -144,11 +143,16 @@ func OpenRegistry(s Store) (*Registry, error) {
 			err := json.Unmarshal(value, &i)
 			r.invitations[name] = i
 			return true, err
-		case "chains":
-			return true, json.Unmarshal(value, &r.chains)
+		case plainChainsKey:
+			return true, json.Unmarshal(value, &plain)
+		case chainsKey:
+			return true, r.readChains(value)
 		}
 		return true, nil
 	})
+	if err == nil && plain != nil {
+		err = r.sealPlainChains(*plain)
+	}
 	return r, fault.Wrap("cluster/admission.OpenRegistry", err)
 }
 
@@ -263,12 +267,8 @@ func (r *Registry) Merge(in Records) (Records, error) {
 		}
 		r.invitations[i.ID], out.Invitations = now, append(out.Invitations, now)
 	}
-	if in.ChainsSetAt > r.chains.SetAt {
-		now := chainsRow{in.Chains, in.ChainsSetAt}
-		if err := r.keep("chains", r.chains, now); err != nil {
-			return out, err
-		}
-		r.chains = now
+	if err := r.mergeChains(chainsRow{in.Chains, in.ChainsSetAt}); err != nil {
+		return out, fault.Wrap(op, err)
 	}
 	out.Chains, out.ChainsSetAt = r.chains.YAML, r.chains.SetAt
 	return out, nil

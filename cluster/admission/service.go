@@ -60,8 +60,9 @@ type Config struct {
 	Self   Node // this origin
 	Zone   string
 	Chains string // the setting "chains" as YAML, if this origin knows the providers' URLs
-	// SealedProviders returns the URLs for a chain that has none in Chains, which is stored in plain text.
+	// SealedProviders returns the URLs for a chain that has none in Chains, because an owner has entered them in the studio.
 	SealedProviders func(model.ChainID) []string
+	Secrets         Sealer
 	// SiteURL is the setting site.url, whose host all edges share.
 	SiteURL string
 	Studio  Studio
@@ -99,13 +100,13 @@ type Service struct {
 // NewService makes the Service of an origin.
 func NewService(cfg Config, s Store, c Cluster) (*Service, error) {
 	const op = "cluster/admission.NewService"
-	if cfg.Self.Name == "" || cfg.Certs == nil || cfg.Audit == nil || cfg.Log == nil || s == nil || c == nil {
+	if cfg.Self.Name == "" || cfg.Certs == nil || cfg.Secrets == nil || cfg.Audit == nil || cfg.Log == nil || s == nil || c == nil {
 		return nil, fault.New(op, fault.Invalid, "a field of Config is missing")
 	}
 	if cfg.Life == 0 {
 		cfg.Life = CertificateLife
 	}
-	r, err := OpenRegistry(s)
+	r, err := OpenRegistry(s, cfg.Secrets)
 	if err != nil {
 		return nil, fault.Wrap(op, err)
 	}

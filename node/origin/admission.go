@@ -53,7 +53,7 @@ func (r *role) buildAdmission() (err error) {
 		}
 	}
 	r.admission, err = admission.NewService(admission.Config{Self: self, Zone: c.Zone, Chains: chains, Watches: watches,
-		SealedProviders: r.sealedProviders, SiteURL: r.Conf.Site.URL, Studio: r.StudioAddress(),
+		SealedProviders: r.sealedProviders, Secrets: r.providers, SiteURL: r.Conf.Site.URL, Studio: r.StudioAddress(),
 		Files: admission.Files{CA: c.TLS.CA, CAKey: c.CAKey, GossipKeys: c.GossipKey, ClusterSecrets: c.Secret,
 			AdminToken: r.Conf.Origin.AdminTokenFile, Former: admission.FormerFile(c.TLS.Cert), ZoneKey: r.Conf.DNS.KeyFile},
 		Networks: r.Conf.DNS.Networks, Authority: authority, AuditKeep: string(r.Conf.Origin.AuditKeep),

@@ -83,6 +83,7 @@ type role struct {
 	trailers    *trailer.Service
 	fetcher     *fetch.Fetcher
 	addresses   *crypt.Sealer // of the files that it fetches
+	providers   *crypt.Sealer // their URLs, in the registry of nodes
 	texts       *crypt.Sealer // of generated captions
 	transcriber *transcribe.Service
 	cardKeys    cardKeys
@@ -237,6 +238,9 @@ func (r *role) openStorage(ctx context.Context, engine *postgres.Engine) error {
 		return err
 	}
 	if r.loginKeys, err = newLoginKeys(master); err != nil {
+		return err
+	}
+	if r.providers, err = crypt.NewSealer(master, "addresses of providers"); err != nil {
 		return err
 	}
 	return r.openEvents(master)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"time"
 
 	"github.com/dgraph-io/badger/v4"
@@ -127,6 +128,20 @@ func (b *badgerEngine) Run(ctx context.Context) error {
 			}
 		}
 	}
+}
+
+// purge rewrites the tables that have keys with a prefix, and then every value-log file that has garbage.
+func (b *badgerEngine) purge(prefix []byte) error {
+	b.witness.Suspend()
+	err := b.db.DropPrefix(prefix)
+	for err == nil {
+		err = b.db.RunValueLogGC(math.SmallestNonzeroFloat64)
+	}
+
+	if errors.Is(err, badger.ErrNoRewrite) || errors.Is(err, badger.ErrGCInMemoryMode) {
+		return nil
+	}
+	return err
 }
 
 // Close implements Engine.

@@ -103,6 +103,15 @@ func (b *Bucket) Delete(key []byte) error {
 	return b.db.Update(func(t *Txn) error { return t.Delete(b, key) })
 }
 
+// Purge deletes a key, and its values from the files of an embedded database. No other key may begin with it. Other
+// writes fail meanwhile, so it is for migrations at the start.
+func (b *Bucket) Purge(key []byte) error {
+	if b.db.purge == nil {
+		return b.Delete(key)
+	}
+	return fault.Wrap("internal/storage/kv.Purge", b.db.purge(b.key(key)))
+}
+
 // Has reports whether a key exists, without reading its value.
 func (b *Bucket) Has(key []byte) (bool, error) {
 	_, err := b.Size(key)

@@ -49,7 +49,8 @@ type DB struct {
 	log      *zap.Logger
 	dir      string // empty for a database that is not on this machine's disk
 	reserve  int64
-	maxValue int // bytes; 0 for no limit
+	maxValue int                       // bytes; 0 for no limit
+	purge    func(prefix []byte) error // nil unless the database is embedded
 	*writes
 }
 
@@ -87,6 +88,7 @@ func Open(cfg Config) (*DB, error) {
 	}
 	opened.mayWrite = func() error { return db.checkSpace("internal/storage/kv.Run", db.reserve/deleteShare) }
 	db.engine = opened
+	db.purge = opened.purge
 	return db, nil
 }
 

@@ -28,7 +28,7 @@ type Mover struct {
 func (db *DB) Movable() (*DB, *Mover) {
 	m := &Mover{}
 	m.engine.Store(&db.engine)
-	return &DB{engine: m, log: db.log, dir: db.dir, reserve: db.reserve, maxValue: db.maxValue, writes: db.writes}, m
+	return &DB{engine: m, log: db.log, dir: db.dir, reserve: db.reserve, maxValue: db.maxValue, writes: db.writes, purge: db.purge}, m
 }
 
 // View implements Engine.
