@@ -158,12 +158,13 @@ func seatsFromWire(in ...*v1.SeatHeld) ([]Seat, error) {
 			return nil, fault.At(op, fault.Invalid, "limit", "limit is %d seats, want 1 to %d", limit, maxLimit)
 		default:
 			out = append(out, Seat{Key: key, Session: model.SessionID(session), Opened: time.UnixMilli(m.GetOpenedMillis()), Limit: int(limit),
-				Waiting: m.GetWaiting()})
+				Waiting: m.GetWaiting(), Idle: m.GetIdle()})
 		}
 	}
 	return out, nil
 }
 
 func toWire(s Seat) *v1.SeatHeld {
-	return &v1.SeatHeld{Key: s.Key, Session: string(s.Session), OpenedMillis: s.Opened.UnixMilli(), Limit: uint32(s.Limit), Waiting: s.Waiting}
+	return &v1.SeatHeld{Key: s.Key, Session: string(s.Session), OpenedMillis: s.Opened.UnixMilli(), Limit: uint32(s.Limit),
+		Waiting: s.Waiting, Idle: s.Idle}
 }

@@ -28,13 +28,13 @@ func (s *State) claimed(now time.Time, e claimed) (out []effect) {
 		}
 		t = s.add(e.Seat)
 	}
-	t.update(e.Seat)
 	s.locate(t, e.From, e.Round, now)
+	t.update(e.Seat, e.From)
 	s.checkExcess(e.Seat.Key, now)
 	return append(out, answer{Granted: true})
 }
 
-// roomFor reports whether a key has room for a new seat, and which waiting one must go for that, if any.
+// roomFor reports whether a key has room for a new seat, and which waiting or idle one must go for that, if any.
 func (s *State) roomFor(seat Seat) (displaced *heldSeat, hasRoom bool) {
 	seats := s.seats[seat.Key]
 	most := limit(seats, seat.Limit)
@@ -42,7 +42,7 @@ func (s *State) roomFor(seat Seat) (displaced *heldSeat, hasRoom bool) {
 		return nil, len(seats) < most
 	}
 	last := slices.MaxFunc(slices.Collect(maps.Values(seats)), heldByRank)
-	if last.Waiting && byRank(seat, last.Seat) < 0 {
+	if (last.Waiting || last.Idle) && byRank(seat, last.Seat) < 0 {
 		return last, true
 	}
 	return nil, false

@@ -38,8 +38,9 @@ type output struct {
 // fakeSessions never end, and print the seats that they lose.
 type fakeSessions struct{}
 
-func (fakeSessions) Holds(model.SessionID) bool { return true }
-func (fakeSessions) Waits(model.SessionID) bool { return false }
+func (fakeSessions) Holds(model.SessionID) bool  { return true }
+func (fakeSessions) Waits(model.SessionID) bool  { return false }
+func (fakeSessions) IsIdle(model.SessionID) bool { return false }
 func (fakeSessions) SeatLost(id model.SessionID, closed bool) {
 	clustertest.Say(output{Lost: id, Closed: closed, At: time.Now().UnixNano()})
 }

@@ -14,6 +14,7 @@
 // # Rules
 //
 //   - A session that moves between edges keeps one seat.
+//   - A session that has stopped playing, or whose page is gone, gives up its seat to one that needs it.
 //   - A session without a seat retries at each block and every two seconds.
 //   - A session that has a seat ends if it is unused for a minute; its ticket can reopen it.
 //   - A new owner waits at most a second for reports. Excess seats end within 1.5 s after a partition heals.

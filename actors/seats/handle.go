@@ -34,6 +34,8 @@ type Sessions interface {
 	Holds(id model.SessionID) bool
 	// Waits reports whether a session waits for the start of its video, and has not played yet.
 	Waits(id model.SessionID) bool
+	// IsIdle reports whether a session has stopped playing, or its page is gone.
+	IsIdle(id model.SessionID) bool
 	// SeatLost reports that a session lost its seat. The session must claim another one or, if it was
 	// closed on another edge, end.
 	SeatLost(id model.SessionID, closed bool)
@@ -87,7 +89,7 @@ func (s *Seats) Claim(ctx context.Context, id model.SessionID, opened time.Time,
 	of := s.sessions
 	s.mu.Unlock()
 	for _, k := range keys {
-		seat := Seat{Key: k, Session: id, Opened: opened.Truncate(time.Millisecond), Limit: limit, Waiting: of.Waits(id)}
+		seat := Seat{Key: k, Session: id, Opened: opened.Truncate(time.Millisecond), Limit: limit, Waiting: of.Waits(id), Idle: of.IsIdle(id)}
 		granted, err := s.claim(ctx, seat)
 		if err != nil {
 			s.metrics.claimed("failed", start)

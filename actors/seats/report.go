@@ -104,6 +104,7 @@ func (s *Seats) report(ctx context.Context, all bool) {
 	}
 	for _, seat := range s.held {
 		seat.Waiting = seat.Waiting && s.sessions.Waits(seat.Session)
+		seat.Idle = s.sessions.IsIdle(seat.Session)
 		by(held, seat)
 	}
 	for _, c := range s.claims {

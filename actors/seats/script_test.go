@@ -35,7 +35,7 @@ func TestScripts(t *testing.T) {
 
 func scriptSeat(c scripttest.Command, name string) Seat {
 	return Seat{Key: c.String("key", "k"), Session: model.SessionID(name), Limit: int(c.Uint("limit", 1)),
-		Opened: scriptStart.Add(time.Duration(name[0]) * time.Millisecond), Waiting: c.Has("waiting")}
+		Opened: scriptStart.Add(time.Duration(name[0]) * time.Millisecond), Waiting: c.Has("waiting"), Idle: c.Has("idle")}
 }
 
 func scriptSeats(c scripttest.Command, arg string) []Seat {

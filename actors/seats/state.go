@@ -35,13 +35,20 @@ type Seat struct {
 	Opened  time.Time // in whole milliseconds
 	Limit   int       // seats per token of the gate
 	Waiting bool      // the session has not played yet
+	Idle    bool      // it has stopped playing, or its page is gone
 }
 
 // byRank orders the seats of a key, those first that are kept longest. Sessions that play go by their age. Among
-// waiting ones the newest comes first, because it is on the device that the viewer has turned to.
+// waiting ones the newest comes first, because it is on the device that the viewer has turned to. Idle ones come last, likewise.
 func byRank(a, b Seat) int {
 	age := cmp.Or(a.Opened.Compare(b.Opened), cmp.Compare(a.Session, b.Session))
 	switch {
+	case a.Idle && b.Idle:
+		return -age
+	case a.Idle:
+		return 1
+	case b.Idle:
+		return -1
 	case a.Waiting && b.Waiting:
 		return -age
 	case a.Waiting:
@@ -61,10 +68,15 @@ type heldSeat struct {
 }
 
 // update takes what an edge says about a seat. A session that has played never waits again, although the edge that it
-// has left may not know that.
-func (t *heldSeat) update(seat Seat) {
+// has left may not know that. That edge also finds it idle.
+func (t *heldSeat) update(seat Seat, at model.NodeName) {
 	t.Limit = seat.Limit
 	t.Waiting = t.Waiting && seat.Waiting
+
+	t.locations[at].isIdle, t.Idle = seat.Idle, true
+	for _, p := range t.locations {
+		t.Idle = t.Idle && p.isIdle
+	}
 }
 
 // location is a seat on one edge.
@@ -72,6 +84,7 @@ type location struct {
 	round   uint64 // of the newest message about it
 	eventNo uint64 // number of the event with that message
 	heardAt time.Time
+	isIdle  bool
 }
 
 // excess records since when a key has had too many seats.
@@ -221,8 +234,8 @@ func (s *State) reported(now time.Time, e reported) []effect {
 		if t == nil {
 			t = s.add(seat)
 		}
-		t.update(seat)
 		s.locate(t, e.From, e.Round, now)
+		t.update(seat, e.From)
 		s.checkExcess(seat.Key, now)
 	}
 	for _, seat := range e.Claimed {

@@ -253,6 +253,9 @@ func (s *Service) Grant(t model.Ticket) *model.Grant {
 		return nil
 	}
 	s.use(e)
+	if now := s.ticks.Load(); e.played.Load() != now {
+		e.played.Store(now)
+	}
 	return e.grant.Load()
 }
 

@@ -34,6 +34,7 @@ type entry struct {
 	gateDecided atomic.Pointer[chan struct{}] // nil unless the session awaits its gate; closed when that ends
 
 	used     atomic.Int64 // when the viewer last used it, in Service.ticks
+	played   atomic.Int64 // likewise, but only for media
 	inDoubt  atomic.Bool  // it awaits a verdict other than a routine recheck
 	followed atomic.Bool  // it has had a subscriber
 	idle     atomic.Bool  // as origins were last told

@@ -3,6 +3,7 @@ package session
 import (
 	"context"
 	"fmt"
+	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
 )
@@ -56,6 +57,24 @@ func (s *Service) SeatLost(id model.SessionID, ended bool) {
 	default:
 		s.send(e, seatLost{})
 	}
+}
+
+// pausedAfter is how long our player requests no media before it counts as paused. It loads a segment every few seconds.
+const pausedAfter = 12 * time.Second
+
+// IsIdle reports whether a session has stopped playing, or its page is gone. Other players may be silent while their
+// buffer is full, so only Config.Unused applies to them.
+func (s *Service) IsIdle(id model.SessionID) bool {
+	e := s.index.find(id)
+	if e == nil || !e.followed.Load() || e.waits.Load() {
+		return false
+	}
+
+	limit := pausedAfter
+	if !e.hasSubscribers() {
+		limit /= 3
+	}
+	return s.ticks.Load()-e.played.Load() > int64(limit/tickEvery)
 }
 
 // Holds reports whether a session may still have a seat. The edge's Seats call it every second. It ends

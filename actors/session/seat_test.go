@@ -166,6 +166,30 @@ func TestGateWithoutSeatLimitFreesTheSeats(t *testing.T) {
 	})
 }
 
+func TestPausedOrCrashedPageIsIdle(t *testing.T) {
+	withEdge(t, session.Config{}, func(t *testing.T, h *testEdge) {
+		info, ticket := h.open(t, "v", alice)
+		wantAfter := func(silence time.Duration, want bool) {
+			t.Helper()
+			h.Grant(ticket)
+			time.Sleep(silence)
+			if h.IsIdle(info.Session) != want {
+				t.Errorf("after %v without a request, it is idle: %t", silence, !want)
+			}
+		}
+		wantAfter(15*time.Second, false) // another player may have a full buffer
+
+		_, crash, err := h.Subscribe(info.Session)
+		if err != nil {
+			t.Fatal(err)
+		}
+		wantAfter(8*time.Second, false)
+		wantAfter(13*time.Second, true)
+		crash()
+		wantAfter(5*time.Second, true)
+	})
+}
+
 func TestIdleSessionFreesItsSeat(t *testing.T) {
 	withEdge(t, session.Config{Unused: time.Minute}, func(t *testing.T, h *testEdge) {
 		h.set(func() { h.seats = 1 })

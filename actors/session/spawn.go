@@ -18,6 +18,7 @@ func (s *Service) spawn(c ticket.Claims, t model.Ticket, file int, device model.
 		id: c.Session, video: c.Video, file: file, wallet: c.Wallet, voucher: v, login: c.Login, site: c.Site, preview: c.Preview, ticket: t, opened: c.Opened,
 	}
 	s.use(e)
+	e.played.Store(s.ticks.Load())
 	jitter := time.Duration(e.id[0]) % 32 * retryMin / 32
 	a := &shell{s: s, e: e, device: device, outcome: outcome, st: newState(time.Now(), c.Video, c.Wallet, time.Until(c.Expires), &s.pace, jitter)}
 	a.st.adopted, a.st.preview, a.st.renewable = t != "", c.Preview != nil, isRenewable(c.Session)

@@ -33,7 +33,9 @@ type SeatHeld struct {
 	// counts.
 	Limit uint32 `protobuf:"varint,4,opt,name=limit,proto3" json:"limit,omitempty"`
 	// The session waits for the start of a video, so it gives up its seat to one that plays or is newer.
-	Waiting       bool `protobuf:"varint,5,opt,name=waiting,proto3" json:"waiting,omitempty"`
+	Waiting bool `protobuf:"varint,5,opt,name=waiting,proto3" json:"waiting,omitempty"`
+	// The session has stopped playing, so it gives up its seat to any other that has not.
+	Idle          bool `protobuf:"varint,6,opt,name=idle,proto3" json:"idle,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -99,6 +101,13 @@ func (x *SeatHeld) GetLimit() uint32 {
 func (x *SeatHeld) GetWaiting() bool {
 	if x != nil {
 		return x.Waiting
+	}
+	return false
+}
+
+func (x *SeatHeld) GetIdle() bool {
+	if x != nil {
+		return x.Idle
 	}
 	return false
 }
@@ -441,13 +450,14 @@ var File_streamgate_v1_seats_proto protoreflect.FileDescriptor
 
 const file_streamgate_v1_seats_proto_rawDesc = "" +
 	"\n" +
-	"\x19streamgate/v1/seats.proto\x12\rstreamgate.v1\"\x8b\x01\n" +
+	"\x19streamgate/v1/seats.proto\x12\rstreamgate.v1\"\x9f\x01\n" +
 	"\bSeatHeld\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x18\n" +
 	"\asession\x18\x02 \x01(\tR\asession\x12#\n" +
 	"\ropened_millis\x18\x03 \x01(\x03R\fopenedMillis\x12\x14\n" +
 	"\x05limit\x18\x04 \x01(\rR\x05limit\x12\x18\n" +
-	"\awaiting\x18\x05 \x01(\bR\awaiting\"p\n" +
+	"\awaiting\x18\x05 \x01(\bR\awaiting\x12\x12\n" +
+	"\x04idle\x18\x06 \x01(\bR\x04idle\"p\n" +
 	"\tSeatClaim\x12+\n" +
 	"\x04seat\x18\x01 \x01(\v2\x17.streamgate.v1.SeatHeldR\x04seat\x12\x14\n" +
 	"\x05round\x18\x02 \x01(\x04R\x05round\x12 \n" +

@@ -321,9 +321,8 @@ export class Viewing implements Parts {
         else void this.session.open(false);
         break;
       case 'full':
-        // An open session gets the next free seat by itself. Without a session, offer to open one.
-        if (now.waits) this.screen.showChoices([{ label: 'Watch here', action: 'retry', run: () => this.watchHere() }]);
-        else if (this.session.now) this.screen.showChoices([]);
+        // An open session gets the next free seat by itself, but only a new one takes that of a paused page.
+        if (now.waits || this.session.now) this.screen.showChoices([{ label: 'Watch here', action: 'retry', run: () => this.watchHere() }]);
         else retry('Try again');
         break;
       case 'failed':
