@@ -35,6 +35,8 @@ func encodeTokenCall(selector, id string) string {
 	return selector + string(n.FillBytes(make([]byte, word)))
 }
 
+var lastTime = time.Date(9999, 12, 31, 23, 59, 59, 0, time.UTC)
+
 // decodeTime decodes a time in Unix seconds, at most the year 9999; false if the result is not
 // such a time.
 func decodeTime(res rpc.Result) (time.Time, bool) {
@@ -42,9 +44,8 @@ func decodeTime(res rpc.Result) (time.Time, bool) {
 		return time.Time{}, false
 	}
 	n := new(big.Int).SetBytes(res.Data)
-	last := time.Date(9999, 12, 31, 23, 59, 59, 0, time.UTC)
-	if !n.IsInt64() || n.Int64() > last.Unix() {
-		return last, true
+	if !n.IsInt64() || n.Int64() > lastTime.Unix() {
+		return lastTime, true
 	}
 	return time.Unix(n.Int64(), 0).UTC(), true
 }

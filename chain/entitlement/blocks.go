@@ -18,10 +18,10 @@ type readPoint struct {
 	source          source
 	head, confirmed model.BlockRef
 	chainTime       time.Time
-	asOf            time.Time       // when head was the newest block; zero if the caller chose it
-	pinned          string          // the chain's name, if the caller chose the block; otherwise empty
-	allowFailures   bool            // a failed read counts as a fact, unless all reads fail
-	collections     []model.Address // contracts that are known to be no ERC-20 tokens
+	asOf            time.Time // when head was the newest block; zero if the caller chose it
+	pinned          string    // the chain's name, if the caller chose the block; otherwise empty
+	allowFailures   bool      // a failed read counts as a fact, unless all reads fail
+	natures         natures   // the same for all points of an evaluation
 }
 
 // refresh waits for fresh heads of some chains. Between polls, a watcher may not have heard of a sale.

@@ -1,6 +1,7 @@
 package entitlement
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -118,9 +119,10 @@ func checkContracts(ctx context.Context, w *watch.Watcher, g model.Gate, all []g
 	if err != nil {
 		return nil, false, err
 	}
-	calls := make([]rpc.Call, len(all))
+	calls := make([]rpc.Call, 2*len(all))
 	for i, n := range all {
 		calls[i] = inspectCall(n.contract, n.ids, at.head.Hash)
+		calls[len(all)+i] = rpc.Call{Block: at.head.Hash, To: n.contract, Data: []byte(punkOwner("0")), Bulk: true}
 	}
 	results, err := w.ReadApart(ctx, calls)
 	if err != nil {
@@ -132,7 +134,7 @@ func checkContracts(ctx context.Context, w *watch.Watcher, g model.Gate, all []g
 			return nil, false, fault.New(op, fault.Stale, "contract %s on %v could not be read: %v", evm.Checksum(n.contract), w.Chain(), results[i].Err)
 		}
 		empty = empty || !t.any(hasCode)
-		if why := t.mismatch(n.rule); why != "" {
+		if why := cmp.Or(t.mismatch(n.rule), t.whyUnreadable(n, isWord(results[len(all)+i]))); why != "" {
 			out = append(out, model.GateFault{At: n.pointer, Detail: fmt.Sprintf("%s on %v: %s", evm.Checksum(n.contract), w.Chain(), why)})
 		}
 	}

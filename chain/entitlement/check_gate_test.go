@@ -141,7 +141,7 @@ func TestCheckFindsConfirmationsBeyondTheProvidersState(t *testing.T) {
 		t.Errorf("another wallet: %+v", v)
 	}
 	e, err := w.explain(t, deep, w.alice.Address())
-	if err != nil || e.Verdict.Allowed || len(e.Reads) != 2 || !strings.Contains(e.Reads[1].Answer, "does not keep the state") {
+	if err != nil || e.Verdict.Allowed || len(e.Reads) != 5 || !strings.Contains(e.Reads[3].Answer, "does not keep the state") {
 		t.Errorf("explanation: %+v, %v", e, err)
 	}
 }

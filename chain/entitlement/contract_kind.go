@@ -114,6 +114,18 @@ func (t traits) mismatch(rule string) string {
 	return t.mismatchERC721()
 }
 
+// whyUnreadable explains why an erc721 rule could admit nobody, although its contract is a collection; empty if it can.
+func (t traits) whyUnreadable(c gateContract, hasPunks bool) string {
+	switch {
+	case c.rule != "erc721" || t.any(saysERC721):
+	case len(c.ids) > 0 && !t.any(ownerAnswers) && !hasPunks:
+		return "it does not say who owns these tokens (ownerOf): leave out token_ids to admit all holders"
+	case len(c.ids) == 0 && !t.any(balanceAnswers):
+		return "it does not say how many tokens a wallet has (balanceOf): name the tokens in token_ids"
+	}
+	return ""
+}
+
 func (t traits) mismatchERC721() string {
 	coin := t.any(allowanceAnswers | hasDecimals)
 	if t.any(saysERC721|ownerAnswers) || t.any(balanceAnswers) && !coin && !t.any(saysERC1155) {

@@ -20,16 +20,16 @@ const (
 	// retryInterval is the pause before another attempt when a chain does not have the needed
 	// block yet. A new head ends it early.
 	retryInterval = 50 * time.Millisecond
-	// maxCollections bounds the contracts that are remembered to be no ERC-20 tokens.
-	maxCollections = 16_384
+	// maxNatures bounds the contracts whose nature is remembered.
+	maxNatures = 16_384
 )
 
 // Decider decides gates on watched chains. Safe for concurrent use.
 type Decider struct {
-	watchers    map[model.ChainID]*watch.Watcher
-	tracer      trace.Tracer
-	collections *lru.Cache[read, struct{}]               // by collectionKey; see noteCollections
-	sales       *lru.Cache[model.SaleRef, saleContracts] // see readSales
+	watchers map[model.ChainID]*watch.Watcher
+	tracer   trace.Tracer
+	natures  natures                                  // see noteNatures
+	sales    *lru.Cache[model.SaleRef, saleContracts] // see readSales
 
 	mu      sync.Mutex               // guards everything below
 	unnamed map[model.TokenRef]bool  // contracts that no gate names; see watchUnnamed
@@ -39,7 +39,7 @@ type Decider struct {
 // New creates a decider from running watchers, one per chain.
 func New(watchers ...*watch.Watcher) (*Decider, error) {
 	d := &Decider{watchers: map[model.ChainID]*watch.Watcher{}, unnamed: map[model.TokenRef]bool{}, batches: map[string]*recheckBatch{}, tracer: otel.Tracer("streamgate/chain/entitlement")}
-	d.collections, _ = lru.New[read, struct{}](maxCollections) // only fails for sizes below 1
+	d.natures.found, _ = lru.New[model.TokenRef, foundNature](maxNatures) // only fails for sizes below 1
 	d.sales, _ = lru.New[model.SaleRef, saleContracts](maxKnownSales)
 	for _, w := range watchers {
 		id := w.Chain().ID
@@ -193,7 +193,7 @@ func (d *Decider) evaluateWithRetries(ctx context.Context, g model.Gate, w model
 		}
 		for i, p := range points {
 			if how != allReads {
-				points[i].collections = d.knownCollections(g, p.head.Chain)
+				points[i].natures = d.natures
 			}
 			if how == knownTokensOnly {
 				points[i].source = knownTokens{p.source, d.watchers[p.head.Chain]}

@@ -56,6 +56,9 @@ func (d *Decider) evaluateMany(ctx context.Context, g model.Gate, wallets []mode
 		if err != nil {
 			return nil, err
 		}
+		for i := range points {
+			points[i].natures = d.natures
+		}
 		out, err := evaluateAll(ctx, rightsFor(g, wallets), points)
 		if err == nil || fault.KindOf(err) != fault.Stale || ctx.Err() != nil {
 			return out, err

@@ -188,14 +188,13 @@ func TestManyDelegationsDoNotHideAnEarlierOne(t *testing.T) {
 		list = append(list, all(model.Wallet{0xee, byte(i), byte(i >> 8)}, bob))
 	}
 	p, f := delegating(list...)
-	s := newFactView(f)
+	s := viewOfPlain(f)
 	evalRule(tokens(1), p, s)
 	for _, r := range missingFacts(s) {
 		f[r] = number(0)
 	}
-	f[read{1, pass, allowanceOf(pass), callRead}] = rpc.Result{Reverted: true} // it is not an ERC-20 token
-	s = newFactView(f)
-	if a := evalRule(tokens(1), p, s); !a.Allowed || len(a.holders) != maxVaults || len(s.lookedUp) > maxVaults+4 {
+	s = viewOfPlain(f)
+	if a := evalRule(tokens(1), p, s); !a.Allowed || len(a.holders) != maxVaults || len(s.lookedUp) > maxVaults+2 {
 		t.Fatalf("%+v: %d facts, depends on %d wallets", a, len(s.lookedUp), len(a.holders))
 	}
 }
@@ -235,6 +234,7 @@ func FuzzDecodeDelegations(f *testing.F) {
 // Edges pause a viewer when the token of the evidence moves, so a stranger must not get to choose it.
 func TestOwnHoldingsAreTheEvidenceBeforeDelegatedOnes(t *testing.T) {
 	p, f := delegating(all(vault, bob))
+	delete(f, read{1, pass, balanceOf(bob), callRead})
 	a := evalRule(model.Rule{Any: []model.Rule{tokens(1), tokens(1, "3")}}, p, newFactView(f))
 	if !a.parts[0].Allowed || !a.Allowed || !a.Holder.IsZero() || a.Tokens[0].ID != "3" {
 		t.Errorf("%+v", a)

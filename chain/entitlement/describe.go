@@ -1,6 +1,7 @@
 package entitlement
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math/big"
@@ -68,6 +69,7 @@ func completeRequirements(ctx context.Context, list []model.Requirement, g model
 	if err != nil {
 		return err
 	}
+	details.Wait()
 	addAnswers(list, e.now)
 	return nil
 }
@@ -92,7 +94,7 @@ func (d *Decider) pointsOf(ctx context.Context, g model.Gate, at []model.BlockRe
 			}
 			b = v.Head
 		}
-		out = append(out, readPoint{source: watcher, head: b, confirmed: b, chainTime: b.Time})
+		out = append(out, readPoint{source: watcher, head: b, confirmed: b, chainTime: b.Time, natures: d.natures})
 	}
 	return out
 }
@@ -175,6 +177,7 @@ func addAnswers(list []model.Requirement, a answer) {
 		}
 		if len(a.parts) == 0 && i < len(list) {
 			list[i].Enough, list[i].Reason = a.Allowed, a.Reason
+			list[i].Held = cmp.Or(a.counted, list[i].Held)
 			if !a.Allowed { // a vault's token may count although the wallet's own has expired
 				list[i].EndedAt = a.ended
 			}

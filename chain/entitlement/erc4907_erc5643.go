@@ -90,6 +90,10 @@ func evalExpiring(out *answer, t model.TimedRule, c claim, p subject, s *factVie
 	case ids == nil:
 		ids = s.receivedTokens(t.Chain, t.Contract, c.who, list)
 	}
+	n := plain
+	if list == rentedRead {
+		n = s.natureOf(t.Chain, t.Contract)
+	}
 	p.accountsOf(s, t.Chain, c.who) // so that ownedBy knows the accounts that the gate names
 	for _, id := range ids {
 		res, expires := s.readWord(t.Chain, t.Contract, whose(id)), s.readWord(t.Chain, t.Contract, expiryCall(id))
@@ -105,6 +109,11 @@ func evalExpiring(out *answer, t model.TimedRule, c claim, p subject, s *factVie
 		ref := model.TokenRef{Chain: t.Chain, Contract: t.Contract, ID: id}
 		holds, out.watch = true, appendNew(out.watch, []model.TokenRef{ref})
 		until, known := decodeTime(expires)
+		if list == rentedRead { // a rental ends with the pass
+			if end := s.expiryOf(t.Chain, t.Contract, n, id); !end.IsZero() && end.Before(until) {
+				until = end
+			}
+		}
 		switch {
 		case now.Chain == 0 || !known || until.Unix() == 0:
 		case !until.After(now.Now):

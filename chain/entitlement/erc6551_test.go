@@ -72,8 +72,9 @@ func TestNestingLimitAndCycles(t *testing.T) {
 	back, _ := next("5")
 	put("6", back.account)
 	f[read{1, pass, ownerOf("1"), callRead}] = holder(back.account)
-	s := newFactView(f)
-	if a := evalRule(tokens(1, "1"), p, s); a.Allowed || len(missingFacts(s)) != 0 || len(s.lookedUp) > 6 {
+	f[read{1, pass, balanceOf(alice), callRead}] = number(0)
+	s := viewOfPlain(f)
+	if a := evalRule(tokens(1, "1"), p, s); a.Allowed || len(missingFacts(s)) != 0 || len(s.lookedUp) > 7 {
 		t.Errorf("cycle: %+v, %d reads", a, len(s.lookedUp))
 	}
 }
@@ -87,7 +88,8 @@ func TestCodeReadsAreLimited(t *testing.T) {
 		ids = append(ids, string(rune('0'+i/100))+string(rune('0'+i/10%10))+string(rune('0'+i%10)))
 		f[read{1, pass, ownerOf(ids[i]), callRead}] = holder(model.Address{0xee, id[31], 1})
 	}
-	s := newFactView(f)
+	f[read{1, pass, balanceOf(alice), callRead}] = number(0)
+	s := viewOfPlain(f)
 	evalRule(tokens(1, ids...), subject{wallet: alice, bound: &model.Bound{}}, s)
 	if n := len(missingFacts(s)); n != maxCodeReads {
 		t.Errorf("code of %d accounts is read", n)

@@ -13,9 +13,9 @@ import (
 )
 
 const (
-	// maxReadRounds bounds how often facts lead to further reads: first the delegations, then what
-	// the vaults hold, then a round each for an account's code and its token's owner.
-	maxReadRounds = 4 + 2*maxNesting
+	// maxReadRounds bounds how often facts lead to further reads: first the delegations, then up to five for
+	// what the vaults hold, then a round each for an account's code and its token's owner.
+	maxReadRounds = 8 + 2*maxNesting
 	// maxReads bounds the reads of one decision, at two blocks each. Gates that name no more
 	// than maxRules times maxTokenIDs tokens stay below it.
 	maxReads = 20_000
@@ -32,6 +32,8 @@ type source interface {
 	Read(ctx context.Context, calls []rpc.Call) ([]rpc.Result, error)
 	// ReceivedTokens lists tokens among which are those that a wallet has.
 	ReceivedTokens(ctx context.Context, contract model.Address, wallet model.Wallet, as model.Tenure) ([]string, error)
+	// SeenTokens lists some of the tokens that a wallet has received, without a request.
+	SeenTokens(contract model.Address, wallet model.Wallet) []string
 	// CheckHead makes the watcher check the chain's head: a read suggests that it changed.
 	CheckHead()
 }
@@ -58,12 +60,10 @@ func evaluateAt(ctx context.Context, g model.Gate, w model.Wallet, points []read
 func evaluateAll(ctx context.Context, rights []Right, points []readPoint) ([]evaluation, error) {
 	const op = "chain/entitlement.evaluateAll"
 	atHead, atConfirmed := facts{}, facts{}
+	var known natures
 	for _, p := range points {
 		atHead[timeKey(p.head.Chain)], atConfirmed[timeKey(p.head.Chain)] = timeFact(p.chainTime), timeFact(p.confirmed.Time)
-		for _, c := range p.collections {
-			key := collectionKey(p.head.Chain, c)
-			atHead[key], atConfirmed[key] = rpc.Result{}, rpc.Result{}
-		}
+		known = p.natures
 	}
 	out := make([]evaluation, len(rights))
 	open := make([]int, len(rights)) // rights that lack facts
@@ -78,6 +78,7 @@ func evaluateAll(ctx context.Context, rights []Right, points []readPoint) ([]eva
 			g := &rights[i].Gate
 			e, who := &out[i], subject{wallet: rights[i].Wallet, delegates: g.Delegates, bound: g.Bound}
 			e.facts, e.confirmedFacts = newFactView(atHead), newFactView(atConfirmed)
+			e.facts.natures, e.confirmedFacts.natures = known, known
 			e.now, e.confirmed = evalRule(g.Rule, who, e.facts), evalRule(g.Rule, who, e.confirmedFacts)
 			if len(missingFacts(e.facts, e.confirmedFacts)) > 0 {
 				rest, incomplete = append(rest, i), append(incomplete, e.facts, e.confirmedFacts)
@@ -122,6 +123,10 @@ func (p readPoint) searchTokens(ctx context.Context, missing []read, note noteFa
 	searches, ctx := errgroup.WithContext(ctx)
 	searches.SetLimit(maxSearches)
 	for _, r := range missing {
+		if r.chain == p.head.Chain && r.kind == seenRead {
+			seen := tokenListFact(p.source.SeenTokens(r.contract, model.Wallet([]byte(r.data))))
+			note(r, seen, seen)
+		}
 		if r.chain != p.head.Chain || !r.isTokenList() {
 			continue
 		}

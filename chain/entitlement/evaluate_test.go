@@ -43,3 +43,5 @@ func TestMoreChainsAndSubscriptionsTakeNoMoreRoundTrips(t *testing.T) {
 		}
 	})
 }
+
+func (*distantSource) SeenTokens(model.Address, model.Wallet) []string { return nil }

@@ -30,7 +30,7 @@ func endings(r model.Rule, a answer, p subject) (out []model.Ending) {
 		out = append(out, model.Ending{Chain: ref.Chain, Contract: contract, Event: event, When: fmt.Sprintf(format, args...), Rule: a.Rule})
 	}
 	from := "from " + evm.Checksum(who)
-	if len(a.holders) > 0 && a.Holder.IsZero() || len(a.watch) > 0 {
+	if p.bound != nil && (len(a.holders) > 0 && a.Holder.IsZero() || len(a.watch) > 0) {
 		from += " or a token-bound account of theirs"
 	}
 	switch {

@@ -21,12 +21,6 @@ func (r read) String() string {
 	case timeRead:
 		return "time"
 	}
-	switch r.data {
-	case supportsERC721:
-		return "supportsInterface(ERC-721)"
-	case allowanceOf(r.contract):
-		return "allowance"
-	}
 	if len(r.data) < 4 || (len(r.data)-4)%word != 0 {
 		return fmt.Sprintf("call 0x%x", r.data)
 	}
@@ -59,6 +53,10 @@ func (r read) functionName() (name, first string) {
 		return "userExpires", ""
 	case expiresAt("0")[:4]:
 		return "expiresAt", ""
+	case keyExpiration("0")[:4]:
+		return "keyExpirationTimestampFor", ""
+	case punkOwner("0")[:4]:
+		return "punkIndexToAddress", ""
 	}
 	return fmt.Sprintf("0x%x", r.data[:4]), ""
 }
@@ -93,11 +91,11 @@ func (r read) describeResult(res rpc.Result) string {
 	}
 	name, _ := r.functionName()
 	switch name {
-	case "ownerOf", "userOf":
+	case "ownerOf", "userOf", "punkIndexToAddress":
 		if a, ok := addressOf(res.Data); ok {
 			return evm.Checksum(a)
 		}
-	case "userExpires", "expiresAt":
+	case "userExpires", "expiresAt", "keyExpirationTimestampFor":
 		if t, ok := decodeTime(res); ok && t.Unix() != 0 {
 			return fmt.Sprintf("%v (%s)", new(big.Int).SetBytes(res.Data), t.Format(time.RFC3339))
 		}
@@ -111,7 +109,7 @@ func (s evaluation) listReads(g model.Gate) (out []model.ChainRead, omitted int)
 	list := func(sheet *factView, at map[model.ChainID]model.BlockRef, confirms bool) {
 		for _, r := range sheet.lookedUp {
 			b, there := at[r.chain]
-			if !there || r.kind == timeRead {
+			if !there || r.kind == timeRead || r.kind == seenRead || r.isProbe() {
 				continue
 			}
 			if len(out) == maxListedReads {

@@ -37,7 +37,12 @@ func TestExplainListsEveryRuleAndRead(t *testing.T) {
 		t.Fatalf("%+v", e)
 	}
 	// Read once at the head, once at the confirmed block.
-	if len(e.Reads) != 2 || e.Reads[0].Call != "ownerOf(1)" || e.Reads[0].Confirms || !e.Reads[1].Confirms || e.Reads[1].Answer != "reverted" || e.Reads[1].Block.Number+2 != e.Reads[0].Block.Number {
+	if len(e.Reads) != 5 {
+		t.Fatalf("reads %+v", e.Reads)
+	}
+	head, old := e.Reads[0], e.Reads[3]
+	if head.Call != "ownerOf(1)" || e.Reads[1].Call != "expiresAt(1)" || head.Confirms || !old.Confirms || old.Answer != "reverted" ||
+		old.Block.Number+2 != head.Block.Number {
 		t.Errorf("reads %+v", e.Reads)
 	}
 }
@@ -149,16 +154,5 @@ func TestExplainOfAPublicGateReadsNothing(t *testing.T) {
 	}
 	if _, err := w.explain(t, w.rule(0), model.Wallet{}); fault.KindOf(err) != fault.Invalid {
 		t.Errorf("the zero address: %v", err)
-	}
-}
-
-// Decisions skip the calls that tell a known collection from an ERC-20 token.
-func TestExplainListsTheReadsThatDecisionsSkip(t *testing.T) {
-	w := begin(t)
-	g := w.rule(0)
-	w.decide(t, g, w.bob)
-	e, err := w.explain(t, g, w.bob)
-	if err != nil || !slices.ContainsFunc(e.Reads, func(r model.ChainRead) bool { return r.Call == "allowance" }) {
-		t.Errorf("reads %+v, error %v", e.Reads, err)
 	}
 }

@@ -12,13 +12,13 @@ import (
 type kind uint8
 
 const (
-	callRead       kind = iota // a contract call
-	largeRead                  // a contract call whose cost anybody can raise for one wallet
-	codeRead                   // the code of the account that contract is
-	receivedRead               // the tokens of contract that the wallet in data may own
-	rentedRead                 // the same for those that it may rent
-	timeRead                   // the chain's time
-	collectionRead             // present if contract is known to be no ERC-20 token
+	callRead     kind = iota // a contract call
+	largeRead                // a contract call whose cost anybody can raise for one wallet
+	codeRead                 // the code of the account that contract is
+	receivedRead             // the tokens of contract that the wallet in data may own
+	rentedRead               // the same for those that it may rent
+	seenRead                 // those of receivedRead that the watcher knows without a request
+	timeRead                 // the chain's time
 )
 
 // read is one thing to read from a chain; facts are the results at one block per chain.
@@ -56,6 +56,7 @@ func (r read) isTokenList() bool { return r.kind == receivedRead || r.kind == re
 // were looked up; the missing ones are read, and the rules are evaluated again.
 type factView struct {
 	facts    facts
+	natures  natures
 	lookedUp []read // each once
 	seen     map[read]bool
 
@@ -121,7 +122,7 @@ func isBytes(data []byte) bool {
 	return size >= 0 && isUint8(data[:word], word) && new(big.Int).SetBytes(data[word:2*word]).Cmp(big.NewInt(int64(size))) <= 0
 }
 
-// receivedTokens returns the tokens of a contract that a wallet may have; k is receivedRead or rentedRead.
+// receivedTokens returns the tokens of a contract that a wallet may have; k is receivedRead, rentedRead or seenRead.
 func (s *factView) receivedTokens(chain model.ChainID, contract model.Address, w model.Wallet, k kind) (ids []string) {
 	res := s.lookup(read{chain, contract, string(w[:]), k})
 	for data := res.Data; len(data) >= word; data = data[word:] {

@@ -4,9 +4,11 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/streamgate/streamgate/chain/rpc"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
 )
 
 // Contracts written by hand may return more than a word, or less.
@@ -39,19 +41,52 @@ func TestFirstWordOfAResultCounts(t *testing.T) {
 	}
 }
 
-func TestCollectionIsForgottenWhenItAnswersAllowance(t *testing.T) {
+func TestNatureFollowsAContractThatGetsNewCode(t *testing.T) {
 	d, err := New()
 	if err != nil {
 		t.Fatal(err)
 	}
-	for want, answer := range []rpc.Result{1: {Reverted: true}, 0: number(0)} {
-		for _, res := range []rpc.Result{{Reverted: true}, answer} {
-			s := newFactView(facts{{1, pass, allowanceOf(pass), callRead}: res})
-			evalRule(tokens(1), subject{wallet: alice}, s)
-			d.noteCollections(s)
+	for _, step := range []struct {
+		others, allowance rpc.Result
+		want              nature
+		isKnown           bool
+	}{
+		{rpc.Result{}, rpc.Result{}, plain, false}, // it is not deployed yet
+		{rpc.Result{Reverted: true}, rpc.Result{Reverted: true}, plain, true},
+		{rpc.Result{Reverted: true}, number(0), coin, true},
+	} {
+		f := facts{}
+		for _, call := range probesOf(pass) {
+			f[read{1, pass, call, callRead}] = step.others
 		}
-		if got := d.knownCollections(model.Gate{Rule: tokens(1)}, 1); len(got) != want {
-			t.Errorf("after the answer %+v, the known collections are %v", answer, got)
+		f[read{1, pass, allowanceOf(pass), callRead}] = step.allowance
+
+		s := newFactView(f)
+		evalRule(tokens(1), subject{wallet: alice}, s)
+		d.noteNatures(s)
+		if got, isKnown := d.natures.of(1, pass); got != step.want || isKnown != step.isKnown {
+			t.Errorf("after %+v, the nature is %v", step, got)
 		}
 	}
+}
+
+func TestSelectorsAreThoseOfTheRealContracts(t *testing.T) {
+	for signature, call := range map[string]string{
+		"publicLockVersion()": publicLockVersion, "keyExpirationTimestampFor(uint256)": keyExpiration("1"), "punkIndexToAddress(uint256)": punkOwner("1"),
+	} {
+		if hash := evm.Keccak256([]byte(signature)); call[:4] != string(hash[:4]) {
+			t.Errorf("%s is %x, not %x", signature, hash[:4], call[:4])
+		}
+	}
+}
+
+// viewOfPlain is newFactView for when pass and other need no probes.
+func viewOfPlain(f facts) *factView {
+	d, _ := New() // it fails only for watchers
+	for _, ref := range []model.TokenRef{{Chain: 1, Contract: pass}, {Chain: 5, Contract: other}} {
+		d.natures.found.Add(ref, foundNature{plain, time.Now()})
+	}
+	s := newFactView(f)
+	s.natures = d.natures
+	return s
 }

@@ -56,3 +56,5 @@ func TestFailedReadAffectsOnlyItsOwnRights(t *testing.T) {
 		t.Errorf("%v, rung %d times", err, from.rung)
 	}
 }
+
+func (*partialSource) SeenTokens(model.Address, model.Wallet) []string { return nil }

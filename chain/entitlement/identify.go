@@ -86,7 +86,7 @@ func describeContract(f *model.ContractFacts, r []rpc.Result) {
 	if r[2].Err == nil && !r[2].Reverted {
 		f.Supply = decimal(r[2].Data)
 	}
-	if d := r[3]; f.Kind == model.KindERC20 && isWord(d) && isUint8(d.Data, int(d.Data[word-1])) {
+	if d := r[3]; (f.Kind == model.KindERC20 || f.Kind == model.KindERC721) && isWord(d) && isUint8(d.Data, int(d.Data[word-1])) {
 		f.Decimals = int(d.Data[word-1])
 	}
 }

@@ -77,6 +77,7 @@ func (d *Decider) headsFor(ctx context.Context, gates []model.Gate) map[model.Ch
 				return
 			}
 			p.source, p.allowFailures = lowPriority{w}, true
+			p.natures = d.natures
 
 			mu.Lock()
 			defer mu.Unlock()
@@ -118,6 +119,7 @@ func (d *Decider) decideGroup(ctx context.Context, rights []Right, heads map[mod
 	}
 	for i, e := range all {
 		if !e.facts.hasFailedRead() {
+			d.noteNatures(e.facts)
 			out[i] = &ListVerdict{e.verdict(rights[i].Gate), e.now.through(), e.now.ended}
 		}
 	}

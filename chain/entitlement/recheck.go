@@ -187,6 +187,7 @@ func (d *Decider) evaluateAtHeads(ctx context.Context, chains []model.ChainID, r
 func (d *Decider) forBatch(p readPoint) readPoint {
 	w := d.watchers[p.head.Chain]
 	p.source, p.allowFailures = knownTokens{lowPriority{w}, w}, true
+	p.natures = natures{d.natures.found, time.Now().Add(-probeEvery)}
 	return p
 }
 

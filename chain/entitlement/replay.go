@@ -112,6 +112,9 @@ type archiveSource struct {
 // CheckHead implements source. The past does not change.
 func (archiveSource) CheckHead() {}
 
+// SeenTokens implements source.
+func (archiveSource) SeenTokens(model.Address, model.Wallet) []string { return nil }
+
 // ReceivedTokens implements source, without tokens received after the block.
 func (p archiveSource) ReceivedTokens(ctx context.Context, contract model.Address, wallet model.Wallet, _ model.Tenure) ([]string, error) {
 	recipient := model.Hash{} // as a log topic

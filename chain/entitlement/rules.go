@@ -22,6 +22,7 @@ type answer struct {
 	chain   model.ChainID // that decided; 0 if none did
 	expiry  expiry        // if it is allowed
 	ended   time.Time     // when the right of a rule without parts has expired, if that is why it refuses
+	counted string        // how many tokens count, if the balance does not tell
 	watch   []model.TokenRef
 	holders []model.Wallet // other wallets whose holdings count, or may soon
 }

@@ -144,15 +144,15 @@ func TestRules(t *testing.T) {
 func TestMissingFactsAreReported(t *testing.T) {
 	rule := model.Rule{All: []model.Rule{{Any: []model.Rule{tokens(1, "1", "3"), tokens(1)}}, elsewhere(5), units("5", 1), coins("1"), subscribed("2")}}
 	f := facts{timeKey(1): world[timeKey(1)]}
-	first := newFactView(f)
+	first := viewOfPlain(f)
 	if evalRule(rule, subject{wallet: alice}, first).Allowed {
 		t.Fatal("allowed without any fact")
 	}
 	for _, r := range missingFacts(first) {
 		f[r] = world[r]
 	}
-	again := newFactView(f)
-	if a := evalRule(rule, subject{wallet: alice}, again); len(f) != 12 || len(missingFacts(again)) != 0 || !a.Allowed {
+	again := viewOfPlain(f)
+	if a := evalRule(rule, subject{wallet: alice}, again); len(f) != 8 || len(missingFacts(again)) != 0 || !a.Allowed {
 		t.Fatalf("%d facts, missing %v: %+v", len(f), missingFacts(again), a)
 	}
 }

@@ -104,8 +104,8 @@ func TestERC20AndERC721AreNotConfused(t *testing.T) {
 		if v := w.decide(t, ofCollection(coin, 1), w.me()); v.Allowed || !strings.Contains(v.Reason, "is an ERC-20 token") {
 			t.Errorf("any token of a coin: %+v", v)
 		}
-		// Check refuses such a gate when it is set, but Decide honours an existing one.
-		if v := w.decide(t, gateOf(kinds(w.pass)["erc20"]), w.me()); !v.Allowed {
+		// Check refuses such a gate when it is set, and an unchecked one must not count expired passes.
+		if v := w.decide(t, gateOf(kinds(w.pass)["erc20"]), w.me()); v.Allowed || !strings.Contains(v.Reason, "collection of passes") {
 			t.Errorf("an amount of passes: %+v", v)
 		}
 		// An amount of 7 is not token 7: the journal must not confuse their events.

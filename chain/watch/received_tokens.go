@@ -99,6 +99,16 @@ func (w *Watcher) KnownTokens(ctx context.Context, contract model.Address, walle
 	return w.ReceivedTokens(ctx, contract, wallet, as)
 }
 
+// SeenTokens lists the tokens that a wallet is known to have received, without a call. Some may be missing.
+func (w *Watcher) SeenTokens(contract model.Address, wallet model.Wallet) []string {
+	known, _ := w.received.Get(receivedKey{contract, wallet, model.Owned})
+	if w.seed == nil {
+		return known.ids
+	}
+	seeded, _, _ := w.seed(contract, wallet)
+	return withIDs(seeded, known.ids)
+}
+
 // startOfList returns the tokens that are known without a call, and the first block whose logs must be read. A reorg may
 // have replaced the newest blocks of what is known. On short ranges they are too many to read again, but the seed follows reorgs.
 func (w *Watcher) startOfList(key receivedKey, known receivedTokens, view *model.ChainView, logRange uint64) (ids []string, from uint64) {

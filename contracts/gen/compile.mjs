@@ -11,7 +11,7 @@ const out = process.argv[2] ?? join(here, 'abi');
 const wanted = [
   'AccessPass', 'Inspector', 'LargeValidator', 'Multicall', 'PassClone', 'PassCollection', 'PasskeyFactory', 'PassMinter',
   'PassSale', 'SaleTicket', 'TokenSale', 'Validator', 'VideoRegistry',
-  'mocks/AccountRegistry', 'mocks/Coin', 'mocks/DelegateRegistry', 'mocks/Flock', 'mocks/Hostile', 'mocks/Kitties', 'mocks/Multisig', 'mocks/Quiet', 'mocks/Runs',
+  'mocks/AccountRegistry', 'mocks/Coin', 'mocks/DelegateRegistry', 'mocks/Flock', 'mocks/Hostile', 'mocks/Kitties', 'mocks/Multisig', 'mocks/Odd721', 'mocks/Quiet', 'mocks/Runs',
   'mocks/Dollar', 'mocks/OddCoin', 'mocks/SizedFactory', 'mocks/Tickets', 'mocks/TokenAccount', 'mocks/Wallet', 'mocks/WalletFactory',
 ];
 

@@ -93,6 +93,8 @@ type ERC721Rule struct {
 	Contract Address
 	TokenIDs []string // decimal
 	Min      uint64   // at least 1
+	// AdmitExpired also counts tokens whose subscription (ERC-5643) has ended.
+	AdmitExpired bool
 }
 
 // ERC1155Rule asks for Min units of one token id.
@@ -180,9 +182,33 @@ func (r Rule) Counts(token TokenRef) bool {
 	return counts
 }
 
+// Has reports whether the rule, or one in it, passes a test.
+func (r Rule) Has(test func(Rule) bool) (found bool) {
+	r.walk(func(r Rule) { found = found || test(r) })
+	return found
+}
+
+// Validity says whether a token has an expiry, and whether that has passed.
+type Validity int
+
+// The values of Validity.
+const (
+	TokenRuns Validity = iota
+	TokenExpired
+	TokenPermanent
+)
+
+// ValidityOf returns TokenExpired or TokenRuns.
+func ValidityOf(isExpired bool) Validity {
+	if isExpired {
+		return TokenExpired
+	}
+	return TokenRuns
+}
+
 // IsMetBy reports whether holding one ERC-721 token is enough for the rule.
-func (r Rule) IsMetBy(token TokenRef, expired bool) bool {
-	meets := func(sub Rule) bool { return sub.IsMetBy(token, expired) }
+func (r Rule) IsMetBy(token TokenRef, v Validity) bool {
+	meets := func(sub Rule) bool { return sub.IsMetBy(token, v) }
 	covers := func(ids []string) bool {
 		ref, _ := r.contract()
 		return ref.Chain == token.Chain && ref.Contract == token.Contract && (ids == nil || slices.Contains(ids, token.ID))
@@ -193,9 +219,9 @@ func (r Rule) IsMetBy(token TokenRef, expired bool) bool {
 	case r.All != nil:
 		return !slices.ContainsFunc(r.All, func(sub Rule) bool { return !meets(sub) })
 	case r.ERC721 != nil:
-		return r.ERC721.Min <= 1 && covers(r.ERC721.TokenIDs)
+		return r.ERC721.Min <= 1 && (v != TokenExpired || r.ERC721.AdmitExpired) && covers(r.ERC721.TokenIDs)
 	case r.Subscription != nil:
-		return !expired && covers(r.Subscription.TokenIDs)
+		return v == TokenRuns && covers(r.Subscription.TokenIDs)
 	}
 	return false
 }

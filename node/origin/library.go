@@ -133,10 +133,10 @@ func (c cluster) Course(ctx context.Context, pass model.TokenRef, ended bool) (o
 	var opened []catalog.Gated
 	var offer passOffer
 	c.eachForHolders(ctx, func(v catalog.Gated, g model.Gate) {
-		if g.Rule.IsMetBy(pass, false) {
+		if g.Rule.IsMetBy(pass, model.TokenRuns) {
 			offer.add(model.TokenRef{Chain: pass.Chain, Contract: pass.Contract}, v)
 		}
-		if g.Rule.IsMetBy(pass, ended) {
+		if g.Rule.IsMetBy(pass, model.ValidityOf(ended)) {
 			opened = append(opened, v)
 		}
 	})

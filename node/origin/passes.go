@@ -107,21 +107,22 @@ func (r *role) followStock(ctx context.Context) error {
 
 // PassVideos lists the videos whose gates name a contract, newest first, except those of test keys.
 func (c cluster) PassVideos(ref model.TokenRef) (out []shop.PassVideo) {
-	type use struct{ names, checksExpiry bool }
+	type use struct{ names, checksExpiry, needsExpiry bool }
 	uses, page := map[string]use{}, c.watchURL("")
 	offerOf := c.catalog.Offerer()
 	for _, v := range c.catalog.Gated() {
 		u, known := uses[string(v.Gate)]
 		if !known {
 			if g, err := c.ParseGate(v.Gate); err == nil {
-				u = use{slices.Contains(g.Rule.Contracts(), ref), !g.Rule.CountsOnlyERC721(ref)}
+				opens := func(v model.Validity) bool { return g.Rule.IsMetBy(ref, v) }
+				u = use{slices.Contains(g.Rule.Contracts(), ref), !opens(model.TokenExpired), opens(model.TokenRuns) && !opens(model.TokenPermanent)}
 			}
 			uses[string(v.Gate)] = u
 		}
 		if !u.names || v.Test {
 			continue
 		}
-		one := shop.PassVideo{ID: v.ID, Title: v.Title, Gate: v.Gate, ChecksExpiry: u.checksExpiry, Listed: v.Listed}
+		one := shop.PassVideo{ID: v.ID, Title: v.Title, Gate: v.Gate, ChecksExpiry: u.checksExpiry, NeedsExpiry: u.needsExpiry, Listed: v.Listed}
 		one.Stored, one.Offered = *cmp.Or(v.Offer, &model.Offer{}), *cmp.Or(offerOf(v), &model.Offer{})
 		if v.Visible && page != "" {
 			one.WatchURL = page + string(v.ID)

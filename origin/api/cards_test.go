@@ -14,7 +14,6 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/node/demo/fakestripe"
-	"github.com/streamgate/streamgate/origin/api/shop"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/media/crypt"
 	"github.com/streamgate/streamgate/origin/shop/cards"
@@ -146,10 +145,9 @@ func TestValidatingAPriceStartsNoSale(t *testing.T) {
 	w.wantProblem(200, `"card_sales":[]`, "GET", crewPath+"/card_sales", "")
 }
 
-func TestAMembershipNeedsRulesThatCheckExpiry(t *testing.T) {
-	w := open(t, cluster{passVideos: []shop.PassVideo{{Title: "Sun", ChecksExpiry: true}, {Title: "Moon"}}})
+func TestAMembershipIsMonthlyOrYearly(t *testing.T) {
+	w := open(t, cluster{})
 	w.connect(liveKey)
-	w.wantProblem(409, `would still open \"Moon\"`, "POST", crewPath+"/card_sales", `{"price":"9 EUR","every":"month"}`)
 	w.wantProblem(400, "month or year", "POST", crewPath+"/card_sales", `{"price":"9 EUR","every":"week"}`)
 }
 

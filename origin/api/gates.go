@@ -46,6 +46,7 @@ func (s *Server) putGate(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	gate = s.shop.WithSeats(gate, before.Gate)
 	v, err := s.Videos.SetGate(r.Context(), id, gate)
 	if err != nil {
 		return err

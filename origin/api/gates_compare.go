@@ -45,7 +45,7 @@ func (s *Server) compareGate(w http.ResponseWriter, r *http.Request) error {
 	out, widens := gateComparison{Everybody: gate.IsPublic(next)}, map[string]bool{"": false}
 	count := func(v model.Video) {
 		if _, known := widens[string(v.Gate)]; !known {
-			widens[string(v.Gate)] = s.Builder.Widens(v.Gate, next)
+			widens[string(v.Gate)] = s.Builder.Widens(v.Gate, s.shop.WithSeats(next, v.Gate))
 		}
 		if !widens[string(v.Gate)] {
 			return

@@ -11,6 +11,7 @@ import (
 	"net/http"
 	"net/netip"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -259,7 +260,10 @@ func readGate(raw json.RawMessage) (json.RawMessage, error) {
 	return bytes.TrimSpace(raw), checkGate(raw)
 }
 
+var seatsInGate = regexp.MustCompile(`"seats_per_token":\d+,`)
+
 func checkGate(raw json.RawMessage) error {
+	raw = seatsInGate.ReplaceAll(raw, nil)
 	if !slices.Contains([]string{`{"public":true}`, courseGate, laxCrewGate}, string(bytes.TrimSpace(raw))) {
 		return fault.At("test", fault.Invalid, "/any/0", "not a gate")
 	}

@@ -88,12 +88,30 @@ func TestANewGateEndsThePlansOfTheOldPassAndSaysSo(t *testing.T) {
 	w.wantProblem(200, "would not let them watch", "GET", w.offerWithForeignSale("sails"), "")
 }
 
-func TestAGateThatAdmitsFormerMembersGetsAWarning(t *testing.T) {
+func TestNewGatesOnAManagedPassHaveThreeSeats(t *testing.T) {
 	w := open(t, cluster{})
-	w.connect(liveKey)
-	w.lesson("knots")
-	w.price(`{"price":"9 EUR","every":"month"}`)
-	w.wantProblem(200, "can watch after they stop paying", "PUT", "/v1/videos/knots/gate", laxCrewGate)
+	w.wantProblem(201, `"seats_per_token":3`, "POST", "/v1/videos", `{"title":"New","gate":`+laxCrewGate+`}`)
+
+	w.lesson("knots") // its gate has no limit
+	for _, step := range []struct {
+		gate  string
+		seats int
+	}{
+		{laxCrewGate, 0},
+		{`{"public":true}`, 0},
+		{laxCrewGate, 3},
+		{laxCrewGate, 3}, // a script sets it again
+		{`{"seats_per_token":5,` + laxCrewGate[1:], 5},
+		{`{"seats_per_token":0,` + laxCrewGate[1:], 0},
+		{laxCrewGate, 0},
+	} {
+		var stored struct {
+			Seats int `json:"seats_per_token"`
+		}
+		if w.want(200, &stored, "PUT", "/v1/videos/knots/gate", step.gate); stored.Seats != step.seats {
+			t.Errorf("%s has %d seats, want %d", step.gate, stored.Seats, step.seats)
+		}
+	}
 }
 
 func (w *origin) offerWithForeignSale(video string) (path string) {

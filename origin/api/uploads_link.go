@@ -73,7 +73,7 @@ func (s *Server) makeUploadLink(w http.ResponseWriter, r *http.Request) error {
 			return err
 		}
 	}
-	v, err := s.Videos.Create(r.Context(), model.Video{Title: in.Title, Creator: Creator(r.Context()), Gate: in.Gate})
+	v, err := s.Videos.Create(r.Context(), model.Video{Title: in.Title, Creator: Creator(r.Context()), Gate: s.shop.WithSeats(in.Gate, nil)})
 	if err != nil {
 		return err
 	}

@@ -116,6 +116,7 @@ func (s *Server) newVideo(r *http.Request, in videoFields) (v model.Video, warni
 	}
 	if err == nil && in.Gate != nil {
 		v.Gate, warnings, err = s.readGateField(r.Context(), in.Gate)
+		v.Gate = s.shop.WithSeats(v.Gate, nil)
 	}
 	if err == nil && v.Trace {
 		err = videometa.CheckTrace(v) // again, now that it has its gate

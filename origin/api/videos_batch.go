@@ -67,12 +67,12 @@ func (s *Server) batch(w http.ResponseWriter, r *http.Request) error {
 	change := func(ctx context.Context, i int, id model.VideoID) error {
 		e := e
 		e.JoinedAt = begun.Add(time.Duration(i)) // videos join a series in the order of the request
-		_, err := s.Videos.Get(ctx, id)          // the id may be any text
+		before, err := s.Videos.Get(ctx, id)     // the id may be any text
 		if err == nil && in.Patch != nil {
 			_, err = s.editVideo(ctx, id, e)
 		}
 		if err == nil && in.Gate != nil {
-			_, err = s.Videos.SetGate(ctx, id, in.Gate)
+			_, err = s.Videos.SetGate(ctx, id, s.shop.WithSeats(in.Gate, before.Gate))
 		}
 		if err == nil && in.Publish != nil {
 			_, err = s.Videos.SetPublish(ctx, id, *in.Publish)

@@ -74,7 +74,7 @@ func (s *Server) readSeriesEdit(w http.ResponseWriter, r *http.Request) (edit fu
 			one.Description = in.Description.Value
 		}
 		if in.Gate.Given {
-			one.Gate = gate
+			one.Gate = s.shop.WithSeats(gate, one.Gate)
 		}
 		if in.Visibility != nil {
 			one.Visibility = *in.Visibility

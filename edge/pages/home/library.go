@@ -51,15 +51,17 @@ func (l *Library) Of(ctx context.Context, w model.Wallet) (model.Library, error)
 	defer cancel()
 	all := l.passes.all(ctx)
 	out := model.Library{Partial: all.partial}
-	holdings, err := l.ask(ctx, "erc721", all.passes, w)
+	holdings, err := l.ask(ctx, all.passes, w)
 	if err != nil {
 		return out, fault.Wrap(op, err)
 	}
 	var held, indirect []pass
+	var dates []model.GateAnswer
 	for i, p := range all.passes {
 		out.Partial = out.Partial || !holdings[i].Known
-		if holdings[i].Admits {
+		if holdings[i].Admits || !holdings[i].EndsAt.IsZero() {
 			held = append(held, p)
+			dates = append(dates, holdings[i])
 		} else if p.Indirect {
 			indirect = append(indirect, p)
 		}
@@ -68,19 +70,14 @@ func (l *Library) Of(ctx context.Context, w model.Wallet) (model.Library, error)
 	out.More = len(held) > maxPassesRead
 	held, candidates = held[:min(len(held), maxPassesRead)], candidates[:min(len(candidates), maxPassesRead)]
 
-	// The dates are a request of their own: they need a search of the logs, whose failure must not cost the videos.
-	var dates []model.GateAnswer
 	var reading sync.WaitGroup
-	reading.Go(func() { dates, _ = l.ask(ctx, "erc5643", held, w) })
 	var memberships []*model.Membership
 	reading.Go(func() { memberships = l.membershipsOf(ctx, held, w) })
 	err = l.addCourses(ctx, &out, candidates, w)
 	reading.Wait()
 	for i, p := range held {
 		one := model.HeldPass{ManagedPass: p.ManagedPass, Membership: memberships[i]}
-		if dates != nil {
-			one.EndsAt, one.Ended = dates[i].EndsAt, !dates[i].Admits && !dates[i].EndsAt.IsZero()
-		}
+		one.EndsAt, one.Ended = dates[i].EndsAt, !dates[i].Admits
 		out.Passes = append(out.Passes, one)
 	}
 	return out, fault.Wrap(op, err)
@@ -105,14 +102,14 @@ func (l *Library) membershipsOf(ctx context.Context, held []pass, w model.Wallet
 	return out
 }
 
-// ask asks whether a wallet meets the plainest rule of a kind for each pass.
-func (l *Library) ask(ctx context.Context, kind string, passes []pass, w model.Wallet) ([]model.GateAnswer, error) {
+// ask asks whether a wallet has each pass, and until when.
+func (l *Library) ask(ctx context.Context, passes []pass, w model.Wallet) ([]model.GateAnswer, error) {
 	if len(passes) == 0 {
 		return nil, nil
 	}
 	gates := make([]json.RawMessage, len(passes))
 	for i, p := range passes {
-		gates[i] = fmt.Appendf(nil, `{"%s":{"chain":%d,"contract":"%s"}}`, kind, p.Ref.Chain, p.Ref.Contract)
+		gates[i] = fmt.Appendf(nil, `{"erc721":{"chain":%d,"contract":"%s"}}`, p.Ref.Chain, p.Ref.Contract)
 	}
 	return l.watchers.DecideGates(ctx, gates, w)
 }

@@ -54,7 +54,7 @@ the operator's key signs and pays, within its daily limit.`,
 	create.Flags().StringVar(&emailLogin, "email-login", "", "`on` lets buyers keep the pass in an email account (default: off)")
 	create.Flags().Uint64Var(&supply, "supply", 0, "maximum number of passes; 0 for the limit of 100,000")
 	create.Flags().Uint64Var(&chain, "chain", 0, "`ID` of the chain (default: the first on which the operator pays)")
-	create.Flags().DurationVar(&lasts, "lasts", 0, "how long a pass is valid under an erc5643 rule (default: for ever)")
+	create.Flags().DurationVar(&lasts, "lasts", 0, "how long a pass is valid (default: for ever)")
 	profile = NewProfileFlags(create, false)
 
 	wallets := kit.ListCmd(api, &cobra.Command{Use: "wallets CONTRACT", Short: "List the status of each pass", Args: cobra.ExactArgs(1),

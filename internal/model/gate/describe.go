@@ -31,6 +31,8 @@ func DescribeRule(r model.Rule) string {
 		return join(r.Any, " or ")
 	case r.All != nil:
 		return join(r.All, " and ")
+	case r.ERC721 != nil && r.ERC721.AdmitExpired:
+		return erc721Words(*r.ERC721) + ", expired or not"
 	case r.ERC721 != nil:
 		return erc721Words(*r.ERC721)
 	case r.ERC1155 != nil:

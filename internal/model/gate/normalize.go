@@ -70,7 +70,7 @@ func (r *normalizer) members(raw json.RawMessage, at string, depth int, more map
 
 func (r *normalizer) collection(raw json.RawMessage, at string) json.RawMessage {
 	return r.rewrite(raw, at, map[string]rewriter{"chain": r.chain, "contract": r.account, "token_ids": r.ids, "token_id": r.id, "min": r.count,
-		"implementation": r.account, "salt": nil})
+		"admit_expired": r.yesNo, "implementation": r.account, "salt": nil})
 }
 
 func (r *normalizer) coins(raw json.RawMessage, at string) json.RawMessage {

@@ -109,7 +109,7 @@ func (p *parser) settings(obj object, g *model.Gate) {
 	if raw, ok := obj["seats_per_token"]; ok {
 		n := p.number(raw, "/seats_per_token")
 		if n > maxSeats {
-			p.invalid("/seats_per_token", "%d seats: want 1 to %d, or leave the key out for no limit", n, maxSeats)
+			p.invalid("/seats_per_token", "%d seats: want 1 to %d, or 0 for no limit", n, maxSeats)
 		}
 		g.SeatsPerToken = int(n)
 	}

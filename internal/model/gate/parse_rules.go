@@ -67,9 +67,12 @@ func (p *parser) rulesOf(raw json.RawMessage, at string, depth int) []model.Rule
 
 func (p *parser) erc721(raw json.RawMessage, at string) *model.ERC721Rule {
 	obj := p.object(raw, at)
-	p.onlyKeys(obj, at, "chain", "contract", "token_ids", "min")
+	p.onlyKeys(obj, at, "chain", "contract", "token_ids", "min", "admit_expired")
 	r := &model.ERC721Rule{Min: 1}
 	r.Chain, r.Contract = p.collection(obj, at)
+	if raw, ok := obj["admit_expired"]; ok {
+		r.AdmitExpired = p.boolean(raw, at+"/admit_expired")
+	}
 	if raw, ok := obj["token_ids"]; ok {
 		r.TokenIDs = p.tokenIDs(raw, at+"/token_ids")
 	}

@@ -48,7 +48,8 @@ func conditionImplies(a, b model.Rule) bool {
 	case a.Allow != nil && b.Allow != nil:
 		return isSubset(a.Allow, b.Allow)
 	case a.ERC721 != nil && b.ERC721 != nil:
-		return a.ERC721.Min >= b.ERC721.Min && idsWithin(a.ERC721.TokenIDs, b.ERC721.TokenIDs)
+		addsExpired := a.ERC721.AdmitExpired && !b.ERC721.AdmitExpired
+		return !addsExpired && a.ERC721.Min >= b.ERC721.Min && idsWithin(a.ERC721.TokenIDs, b.ERC721.TokenIDs)
 	case a.Subscription != nil && b.ERC721 != nil:
 		return b.ERC721.Min <= 1 && idsWithin(a.Subscription.TokenIDs, b.ERC721.TokenIDs)
 	case a.Subscription != nil && b.Subscription != nil:

@@ -24,7 +24,13 @@ func SoldBy(s model.Sale) Goods {
 }
 
 // Opens reports whether the token is enough for a gate, whatever its id.
-func (t Goods) Opens(g model.Gate) bool { return g.Public || g.Rule.IsMetBy(t.Pass, !t.Expires) }
+func (t Goods) Opens(g model.Gate) bool {
+	validity := model.TokenPermanent
+	if t.Expires {
+		validity = model.TokenRuns
+	}
+	return g.Public || g.Rule.IsMetBy(t.Pass, validity)
+}
 
 // OpensAll reports whether the token is enough for each of some gates.
 func (t Goods) OpensAll(gates []model.Gate) bool {

@@ -113,6 +113,9 @@ func (w *writer) part(r model.Rule, at string) Part {
 		default:
 			p.Words = fmt.Sprintf("holds at least %d %s of no. %s", r.ERC721.Min, of, few(ids))
 		}
+		if r.ERC721.AdmitExpired {
+			p.Words += ", expired or not"
+		}
 	case r.ERC1155 != nil:
 		p.Rule = "erc1155"
 		p.Words = fmt.Sprintf("holds at least %d %s no. %s", r.ERC1155.Min, name(r.ERC1155.Chain, r.ERC1155.Contract), r.ERC1155.TokenID)

@@ -47,7 +47,7 @@ func (s *Handlers) overlapsOf(pass model.TokenRef, w model.Wallet, now time.Time
 func (s *Handlers) othersThatOpen(gates []model.Gate, except model.TokenRef) (out []model.TokenRef) {
 	for _, g := range gates {
 		for _, ref := range g.Rule.Contracts() {
-			if ref != except && s.isOwn(ref) && g.Rule.IsMetBy(ref, false) && !slices.Contains(out, ref) {
+			if ref != except && s.isOwn(ref) && g.Rule.IsMetBy(ref, model.TokenRuns) && !slices.Contains(out, ref) {
 				out = append(out, ref)
 			}
 		}

@@ -83,13 +83,6 @@ func (s *Handlers) sellByCard(w http.ResponseWriter, r *http.Request, c passes.C
 	if _, hasPasskeys := s.Cluster.PasskeyDomain(); in.NoResale && !hasPasskeys {
 		return fault.At(op, fault.Conflict, "/no_resale", "it sells only to passkeys, which do not work here: see 'streamgate doctor'")
 	}
-	if in.Every == "month" || in.Every == "year" {
-		videos := s.Cluster.PassVideos(refOf(c))
-		if i := slices.IndexFunc(videos, func(v PassVideo) bool { return !v.ChecksExpiry }); i >= 0 {
-			return fault.At(op, fault.Conflict, "/every",
-				"an expired pass would still open %.60q, so members could stop paying: sell a pass that expires, with the rule erc5643", videos[i].Title)
-		}
-	}
 
 	sell := s.Cards.Sell
 	detail := map[string]string{"contract": c.Contract.String(), "price": price.String(), "every": in.Every}

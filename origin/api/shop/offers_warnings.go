@@ -64,18 +64,7 @@ func (s *Handlers) GateWarnings(ctx context.Context, before model.Video, gate js
 	if len(gate) == 0 || bytes.Equal(before.Gate, gate) {
 		return nil
 	}
-	return append(s.lostPlans(ctx, before, gate), s.unpaidMembers(gate)...)
-}
-
-// unpaidMembers warns if a gate admits members who have stopped paying.
-func (s *Handlers) unpaidMembers(gate json.RawMessage) (out []rest.Warning) {
-	rule := s.Offers.Parsed(gate).Rule
-	for _, pass := range rule.Contracts() {
-		if s.isOwn(pass) && s.Cards.HasMemberships(pass.Contract) && rule.IsMetBy(pass, true) {
-			out = append(out, rest.Warning{Detail: "members of " + evm.Checksum(pass.Contract) + " can watch after they stop paying: use the rule erc5643"})
-		}
-	}
-	return out
+	return s.lostPlans(ctx, before, gate)
 }
 
 // lostPlans reads the chain only for the sales of collections that were not made here.

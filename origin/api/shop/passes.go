@@ -21,8 +21,9 @@ import (
 type PassVideo struct {
 	ID           model.VideoID   `json:"id"`
 	Title        string          `json:"title"`
-	ChecksExpiry bool            `json:"checks_expiry"`       // false if an expired pass opens it too
-	WatchURL     string          `json:"watch_url,omitempty"` // empty unless it is published or announced
+	ChecksExpiry bool            `json:"checks_expiry"`          // false if an expired pass opens it too
+	NeedsExpiry  bool            `json:"needs_expiry,omitempty"` // a permanent pass does not open it
+	WatchURL     string          `json:"watch_url,omitempty"`    // empty unless it is published or announced
 	Gate         json.RawMessage `json:"-"`
 	Stored       model.Offer     `json:"-"` // its own; must not be changed
 	Offered      model.Offer     `json:"-"` // what its viewers get; nor this

@@ -1,12 +1,15 @@
 package shop
 
 import (
+	"encoding/json"
 	"net/http"
+	"slices"
 	"strconv"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/internal/model/gate"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/passes"
@@ -104,6 +107,18 @@ func (s *Handlers) passOf(r *http.Request) (model.TokenRef, error) {
 // isOwn reports whether a pass was made here.
 func (s *Handlers) isOwn(pass model.TokenRef) bool {
 	return s.Passes != nil && s.Passes.Collections.Made(pass)
+}
+
+// WithSeats returns a gate as it is stored in the place of another, which may be nil. A managed pass gets seats by
+// default, unless the earlier gate has admitted one without a limit.
+func (s *Handlers) WithSeats(raw, earlier json.RawMessage) json.RawMessage {
+	namesOwn := func(g json.RawMessage) bool {
+		return len(g) > 0 && slices.ContainsFunc(s.Offers.Parsed(g).Rule.Contracts(), s.isOwn)
+	}
+	if s.Passes == nil || !namesOwn(raw) || (namesOwn(earlier) && s.Offers.Parsed(earlier).SeatsPerToken == 0) {
+		return raw
+	}
+	return gate.WithDefaultSeats(raw)
 }
 
 func refOf(c passes.Collection) model.TokenRef {

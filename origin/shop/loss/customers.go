@@ -19,7 +19,7 @@ const patience = 4 * time.Second
 func (c *Counter) countLosers(ctx context.Context, old []model.Gate, next model.Gate) (n int, exact bool) {
 	old = slices.DeleteFunc(slices.Clone(old), func(g model.Gate) bool {
 		isNarrowed := gate.Widens(next, g)
-		return !isNarrowed || !hasCondition(g.Rule, canBeSold)
+		return !isNarrowed || !g.Rule.Has(canBeSold)
 	})
 	if len(old) == 0 {
 		return 0, true
@@ -31,7 +31,7 @@ func (c *Counter) countLosers(ctx context.Context, old []model.Gate, next model.
 	}
 
 	free := c.freeSales()
-	mayBeMore := slices.ContainsFunc(old, func(g model.Gate) bool { return hasCondition(g.Rule, needsChain) })
+	mayBeMore := slices.ContainsFunc(old, func(g model.Gate) bool { return g.Rule.Has(needsChain) })
 	for _, one := range all.Customers {
 		hasBought := func(g model.Gate) bool { return hasPaidFor(g.Rule, one, free) && admits(g.Rule, one) }
 		switch {
@@ -43,7 +43,7 @@ func (c *Counter) countLosers(ctx context.Context, old []model.Gate, next model.
 		}
 	}
 
-	mayBeFewer := n > 0 && hasCondition(next.Rule, needsChain)
+	mayBeFewer := n > 0 && next.Rule.Has(needsChain)
 	return n, all.Complete && !mayBeMore && !mayBeFewer
 }
 
@@ -51,13 +51,8 @@ func (c *Counter) countLosers(ctx context.Context, old []model.Gate, next model.
 func needsUnknownExpiry(r model.Rule, c *customers.Customer) bool {
 	return slices.ContainsFunc(c.Passes, func(h *customers.Holding) bool {
 		wantsExpiry := func(condition model.Rule) bool { return condition.Subscription != nil && counts(condition, h) }
-		return h.Source == "" && h.EndsAt.IsZero() && hasCondition(r, wantsExpiry)
+		return h.Source == "" && h.EndsAt.IsZero() && r.Has(wantsExpiry)
 	})
-}
-
-func hasCondition(r model.Rule, test func(model.Rule) bool) bool {
-	inPart := func(part model.Rule) bool { return hasCondition(part, test) }
-	return test(r) || slices.ContainsFunc(r.Any, inPart) || slices.ContainsFunc(r.All, inPart)
 }
 
 func canBeSold(r model.Rule) bool {
@@ -69,7 +64,7 @@ func needsChain(r model.Rule) bool { return r.ERC1155 != nil || r.ERC20 != nil |
 
 func hasPaidFor(r model.Rule, c *customers.Customer, free map[model.Address][]passes.Sale) bool {
 	return slices.ContainsFunc(c.Passes, func(h *customers.Holding) bool {
-		isCounted := hasCondition(r, func(condition model.Rule) bool { return counts(condition, h) })
+		isCounted := r.Has(func(condition model.Rule) bool { return counts(condition, h) })
 		return isCounted && !wasFree(h, free[h.Ref().Contract])
 	})
 }
@@ -125,7 +120,7 @@ func counts(r model.Rule, h *customers.Holding) bool {
 	case r.ERC721 != nil:
 		one := *r.ERC721
 		one.Min = 1
-		return model.Rule{ERC721: &one}.IsMetBy(h.Ref(), false)
+		return model.Rule{ERC721: &one}.IsMetBy(h.Ref(), model.ValidityOf(h.State == customers.Expired))
 	}
-	return r.Subscription != nil && !h.Permanent && r.IsMetBy(h.Ref(), h.State == customers.Expired)
+	return r.Subscription != nil && !h.Permanent && r.IsMetBy(h.Ref(), model.ValidityOf(h.State == customers.Expired))
 }

@@ -72,19 +72,20 @@ func TestOnlyThoseWhoPaidAndReallyLoseAVideoAreCounted(t *testing.T) {
 		change loss.Change
 		want   int
 	}{
-		"a lesson":                      {deletion("lesson"), 5},
-		"several videos count her once": {deletion("lesson", "talk"), 5},
-		"no expired or given pass":      {deletion("talk"), 1},
-		"a free episode":                {deletion("taster"), 5},
-		"nothing that was sold":         {deletion("scheduled", "advert", "unknown"), 0},
-		"another pass still opens it":   {newGate(rule("erc5643", club)), 3},
-		"a rule that wants an expiry":   {newGate(rule("erc5643", course)), 5},
-		"a rule that ignores expiry":    {newGate(rule("erc721", club)), 2},
-		"both passes in one wallet":     {newGate(`{"all":[` + both + `]}`), 4},
-		"two passes":                    {newGate(rule("erc721", course, `,"min":2`)), 4},
-		"a list":                        {newGate(fmt.Sprintf(`{"allow":[%q]}`, model.Wallet{1})), 4},
-		"a wider gate":                  {newGate(`{"any":[` + both + `]}`), 0},
-		"everybody":                     {newGate(model.PublicGate), 0},
+		"a lesson":                       {deletion("lesson"), 5},
+		"several videos count her once":  {deletion("lesson", "talk"), 5},
+		"no expired or given pass":       {deletion("talk"), 1},
+		"a free episode":                 {deletion("taster"), 5},
+		"nothing that was sold":          {deletion("scheduled", "advert", "unknown"), 0},
+		"another pass still opens it":    {newGate(rule("erc5643", club)), 3},
+		"a rule that wants an expiry":    {newGate(rule("erc5643", course)), 5},
+		"a rule that ignores expiry":     {newGate(rule("erc721", club, `,"admit_expired":true`)), 2},
+		"erc721 refuses an expired pass": {newGate(rule("erc721", club)), 3},
+		"both passes in one wallet":      {newGate(`{"all":[` + both + `]}`), 4},
+		"two passes":                     {newGate(rule("erc721", course, `,"min":2`)), 4},
+		"a list":                         {newGate(fmt.Sprintf(`{"allow":[%q]}`, model.Wallet{1})), 4},
+		"a wider gate":                   {newGate(`{"any":[` + both + `]}`), 0},
+		"everybody":                      {newGate(model.PublicGate), 0},
 	} {
 		got, err := school(true).Of(t.Context(), c.change)
 		if err != nil || got.Customers != c.want || !got.Exact {

@@ -6387,7 +6387,7 @@ export interface components {
             max_staleness?: components["schemas"]["Duration"];
             /** @description How soon the loss of a right must be noticed if no event reports it. The same as max_staleness if missing. */
             recheck?: components["schemas"]["Duration"];
-            /** @description How many sessions a token can have at a time. No limit if missing. */
+            /** @description How many sessions a token can have at a time; 0 for no limit. If it is missing, a new gate on a managed pass gets 3, and others have no limit. */
             seats_per_token?: number;
             /** @description Whether delegates of a holder may watch (delegate.xyz): true, or {"rights": "0x…"} for those with limited rights as well. */
             delegates?: components["schemas"]["Delegates"];
@@ -6420,6 +6420,8 @@ export interface components {
             token_ids?: string[];
             /** @description How many tokens. 1 if missing. */
             min?: number;
+            /** @description Whether tokens count after their expiry (ERC-5643), so that former members keep access. */
+            admit_expired?: boolean;
         };
         /** @description The wallet holds units of a token. */
         Erc1155Rule: {
@@ -6918,6 +6920,8 @@ export interface components {
             checks_expiry: boolean;
             /** @description Missing unless it is published or announced. */
             watch_url?: string;
+            /** @description True if a pass with an expiry opens it, but a permanent one does not. */
+            needs_expiry?: boolean;
         };
         /** @description A pass and its videos. */
         PassDetails: {

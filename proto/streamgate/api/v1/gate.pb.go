@@ -50,7 +50,8 @@ type Gate struct {
 	MaxStaleness *string `protobuf:"bytes,11,opt,name=max_staleness,json=maxStaleness,proto3,oneof" json:"max_staleness,omitempty"`
 	// How soon the loss of a right must be noticed if no event reports it. The same as max_staleness if missing.
 	Recheck *string `protobuf:"bytes,12,opt,name=recheck,proto3,oneof" json:"recheck,omitempty"`
-	// How many sessions a token can have at a time. No limit if missing.
+	// How many sessions a token can have at a time; 0 for no limit. If it is missing, a new gate on a managed pass gets
+	// 3, and others have no limit.
 	SeatsPerToken *int32 `protobuf:"varint,13,opt,name=seats_per_token,json=seatsPerToken,proto3,oneof" json:"seats_per_token,omitempty"`
 	// Whether delegates of a holder may watch (delegate.xyz): true, or {"rights": "0x…"} for those with limited rights as
 	// well.
@@ -320,7 +321,9 @@ type Erc721Rule struct {
 	// In decimal. Any token counts if missing.
 	TokenIds []string `protobuf:"bytes,3,rep,name=token_ids,json=tokenIds,proto3" json:"token_ids,omitempty"`
 	// How many tokens. 1 if missing.
-	Min           *uint64 `protobuf:"varint,4,opt,name=min,proto3,oneof" json:"min,omitempty"`
+	Min *uint64 `protobuf:"varint,4,opt,name=min,proto3,oneof" json:"min,omitempty"`
+	// Whether tokens count after their expiry (ERC-5643), so that former members keep access.
+	AdmitExpired  *bool `protobuf:"varint,5,opt,name=admit_expired,json=admitExpired,proto3,oneof" json:"admit_expired,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -381,6 +384,13 @@ func (x *Erc721Rule) GetMin() uint64 {
 		return *x.Min
 	}
 	return 0
+}
+
+func (x *Erc721Rule) GetAdmitExpired() bool {
+	if x != nil && x.AdmitExpired != nil {
+		return *x.AdmitExpired
+	}
+	return false
 }
 
 // The wallet holds units of a token.
@@ -2021,7 +2031,7 @@ const file_streamgate_api_v1_gate_proto_rawDesc = "" +
 	"\arecheck\x18\f \x01(\tB\x0e\x8a\xe7\x18\n" +
 	"\n" +
 	"\bDurationH\aR\arecheck\x88\x01\x01\x12C\n" +
-	"\x0fseats_per_token\x18\r \x01(\x05B\x16\x8a\xe7\x18\x12)\x00\x00\x00\x00\x00\x00\xf0?1\x00\x00\x00\x00\x80\x84.AH\bR\rseatsPerToken\x88\x01\x01\x12J\n" +
+	"\x0fseats_per_token\x18\r \x01(\x05B\x16\x8a\xe7\x18\x12)\x00\x00\x00\x00\x00\x00\x00\x001\x00\x00\x00\x00\x80\x84.AH\bR\rseatsPerToken\x88\x01\x01\x12J\n" +
 	"\tdelegates\x18\x0e \x01(\v2\x16.google.protobuf.ValueB\x0f\x8a\xe7\x18\v\n" +
 	"\tDelegatesH\tR\tdelegates\x88\x01\x01\x12N\n" +
 	"\vtoken_bound\x18\x0f \x01(\v2\x16.google.protobuf.ValueB\x10\x8a\xe7\x18\f\n" +
@@ -2065,15 +2075,17 @@ const file_streamgate_api_v1_gate_proto_rawDesc = "" +
 	"\x06_erc20B\x0f\n" +
 	"\r_erc4907_userB\n" +
 	"\n" +
-	"\b_erc5643\"\xa3\x01\n" +
+	"\b_erc5643\"\xdf\x01\n" +
 	"\n" +
 	"Erc721Rule\x12\x14\n" +
 	"\x05chain\x18\x01 \x01(\x04R\x05chain\x12)\n" +
 	"\bcontract\x18\x02 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12&\n" +
 	"\ttoken_ids\x18\x03 \x03(\tB\t\x8a\xe7\x18\x05P\x80\x02h\x01R\btokenIds\x12$\n" +
-	"\x03min\x18\x04 \x01(\x04B\r\x8a\xe7\x18\t)\x00\x00\x00\x00\x00\x00\xf0?H\x00R\x03min\x88\x01\x01B\x06\n" +
-	"\x04_min\"\x97\x01\n" +
+	"\x03min\x18\x04 \x01(\x04B\r\x8a\xe7\x18\t)\x00\x00\x00\x00\x00\x00\xf0?H\x00R\x03min\x88\x01\x01\x12(\n" +
+	"\radmit_expired\x18\x05 \x01(\bH\x01R\fadmitExpired\x88\x01\x01B\x06\n" +
+	"\x04_minB\x10\n" +
+	"\x0e_admit_expired\"\x97\x01\n" +
 	"\vErc1155Rule\x12\x14\n" +
 	"\x05chain\x18\x01 \x01(\x04R\x05chain\x12)\n" +
 	"\bcontract\x18\x02 \x01(\tB\r\x8a\xe7\x18\t\n" +

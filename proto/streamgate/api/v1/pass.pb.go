@@ -1131,7 +1131,9 @@ type PassVideo struct {
 	// False if an expired pass opens it too.
 	ChecksExpiry bool `protobuf:"varint,3,opt,name=checks_expiry,json=checksExpiry,proto3" json:"checks_expiry,omitempty"`
 	// Missing unless it is published or announced.
-	WatchUrl      *string `protobuf:"bytes,4,opt,name=watch_url,json=watchUrl,proto3,oneof" json:"watch_url,omitempty"`
+	WatchUrl *string `protobuf:"bytes,4,opt,name=watch_url,json=watchUrl,proto3,oneof" json:"watch_url,omitempty"`
+	// True if a pass with an expiry opens it, but a permanent one does not.
+	NeedsExpiry   *bool `protobuf:"varint,5,opt,name=needs_expiry,json=needsExpiry,proto3,oneof" json:"needs_expiry,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1192,6 +1194,13 @@ func (x *PassVideo) GetWatchUrl() string {
 		return *x.WatchUrl
 	}
 	return ""
+}
+
+func (x *PassVideo) GetNeedsExpiry() bool {
+	if x != nil && x.NeedsExpiry != nil {
+		return *x.NeedsExpiry
+	}
+	return false
 }
 
 // A pass and its videos.
@@ -1750,15 +1759,17 @@ const file_streamgate_api_v1_pass_proto_rawDesc = "" +
 	"\aAddressR\bcontract\x12\x14\n" +
 	"\x05chain\x18\x02 \x01(\x04R\x05chain\x12@\n" +
 	"\x06fields\x18\x03 \x01(\v2\x1a.google.protobuf.FieldMaskB\f\x8a\xe7\x18\b\n" +
-	"\x06FieldsR\x06fields\"\x95\x01\n" +
+	"\x06FieldsR\x06fields\"\xce\x01\n" +
 	"\tPassVideo\x12\x1d\n" +
 	"\x02id\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aVideoIDR\x02id\x12\x14\n" +
 	"\x05title\x18\x02 \x01(\tR\x05title\x12#\n" +
 	"\rchecks_expiry\x18\x03 \x01(\bR\fchecksExpiry\x12 \n" +
-	"\twatch_url\x18\x04 \x01(\tH\x00R\bwatchUrl\x88\x01\x01B\f\n" +
+	"\twatch_url\x18\x04 \x01(\tH\x00R\bwatchUrl\x88\x01\x01\x12&\n" +
+	"\fneeds_expiry\x18\x05 \x01(\bH\x01R\vneedsExpiry\x88\x01\x01B\f\n" +
 	"\n" +
-	"_watch_url\"\x8d\x03\n" +
+	"_watch_urlB\x0f\n" +
+	"\r_needs_expiry\"\x8d\x03\n" +
 	"\vPassDetails\x12\x14\n" +
 	"\x05chain\x18\x01 \x01(\x04R\x05chain\x12)\n" +
 	"\bcontract\x18\x02 \x01(\tB\r\x8a\xe7\x18\t\n" +

@@ -19,7 +19,7 @@ export function withListRule(p: Page, needs: Needs | undefined): Page {
 
 /** When the membership of a refused viewer has ended; the latest of several. */
 export const endOf = (r: Refusal | undefined): string | undefined =>
-  r?.rules?.flatMap((x) => (x.rule === 'erc5643' && x.ended_at ? [x.ended_at] : [])).sort().at(-1);
+  r?.rules?.flatMap((x) => (x.rule !== 'erc4907_user' && x.ended_at ? [x.ended_at] : [])).sort().at(-1);
 
 /** Why the gate refuses this wallet, and what the viewer can do now. */
 export function deniedText(p: Page, { audience = '', passkey, email, isOffered }: Context): { title: string; text: string } {

@@ -10,6 +10,7 @@ import { useCount } from './count';
 import { FindPass } from './find';
 import { People } from './people';
 import { type Condition, condition, type Rules, write } from './rules';
+import { PassTerms } from './terms';
 import { TryWallet } from './try';
 
 interface Editing {
@@ -100,7 +101,16 @@ export function Builder({ rules: before, saved, save, edited, busy, children }: 
               />
             </section>
           )}
-          {!rules.open && <FinePoints rules={rules} set={setRules} ways={ways} naming={naming} setNaming={setNaming} />}
+          {!rules.open && (
+            <FinePoints
+              rules={rules}
+              before={before}
+              set={setRules}
+              ways={ways}
+              naming={naming}
+              setNaming={setNaming}
+            />
+          )}
           <details>
             <summary>{t('The rule as JSON')}</summary>
             <pre class="panel">{gate ? JSON.stringify(gate, null, 2) : ''}</pre>
@@ -160,6 +170,7 @@ function Would({ ways }: { ways: Condition[][] }): JSX.Element {
 
 function FinePoints({
   rules,
+  before,
   set,
   ways,
   naming,
@@ -168,6 +179,7 @@ function FinePoints({
   naming: boolean;
   setNaming: (open: boolean) => void;
   rules: Rules;
+  before: Rules;
   set: (r: Rules) => void;
   ways: (next: Condition[][]) => void;
 }): JSX.Element {
@@ -185,17 +197,7 @@ function FinePoints({
   return (
     <section class="fine">
       <h2>{t('More options')}</h2>
-      <label class="choice">
-        <input
-          type="checkbox"
-          checked={settings.seats_per_token === 1}
-          onChange={(e) => setting('seats_per_token', e.currentTarget.checked ? 1 : 0)}
-        />
-        <span>
-          <b>{t('One viewer for each pass at a time.')}</b>{' '}
-          <span class="soft">{t('A pass lent to friends lets in one of them.')}</span>
-        </span>
-      </label>
+      <PassTerms rules={rules} before={before} set={set} />
       <label class="choice">
         <input
           type="checkbox"

@@ -58,7 +58,7 @@ function Sentence({ c, found, name, set }: { c: Condition; found: Found | undefi
     case 'erc5643':
       return <>{t('has an active subscription to')} <b>{name}</b>{numbers}</>;
   }
-  return <>{t('holds at least')} <Amount c={c} decimals={c.kind === 'erc20' ? found?.decimals : 0} name={name} set={set} /> <b>{name}</b>{numbers}</>;
+  return <>{t('holds at least')} <Amount c={c} decimals={c.kind === 'erc20' ? found?.decimals : 0} name={name} set={set} /> <b>{name}</b>{numbers}{c.admitsExpired && t(', expired or not')}</>;
 }
 
 /** How many, which can be changed in place. */

@@ -104,7 +104,7 @@ async function cutOff(videos: Affected[], gate: Gate): Promise<number | undefine
   return refused;
 }
 
-const seats = (gate: Gate): number => Number(gate.seats_per_token ?? Number.POSITIVE_INFINITY);
+const seats = (gate: Gate): number => Number(gate.seats_per_token || Number.POSITIVE_INFINITY);
 
 /** What saving a gate takes away. Undefined if it certainly shuts nobody out. */
 export async function impactOf(videos: Affected[], gate: Gate): Promise<Impact | undefined> {

@@ -14,6 +14,7 @@ export interface Condition {
   min: string;
   ids: string[]; // tokens that count, all if empty
   wallets: string[]; // of `allow`
+  admitsExpired?: boolean; // of `erc721`
 }
 
 /** What a gate asks for. */
@@ -23,6 +24,15 @@ export interface Rules {
   ways: Condition[][];
   /** The gate's settings, such as seats_per_token. */
   settings: Gate;
+}
+
+interface StoredRule {
+  chain: number;
+  contract: string;
+  min?: string | number;
+  token_id?: string;
+  token_ids?: string[];
+  admit_expired?: boolean;
 }
 
 const kinds: Kind[] = ['erc721', 'erc1155', 'erc20', 'erc4907_user', 'erc5643', 'allow'];
@@ -61,8 +71,9 @@ function waysOf(rule: Gate): Condition[][] | undefined {
   const kind = kinds.find((k) => k in rule);
   if (!kind) return undefined;
   if (kind === 'allow') return [[condition({ kind, wallets: rule.allow as string[] })]];
-  const { chain, contract, min, token_id, token_ids } = rule[kind] as { chain: number; contract: string; min?: string | number; token_id?: string; token_ids?: string[] };
-  return [[condition({ kind, chain, contract, min: String(min ?? 1), ids: token_id !== undefined ? [token_id] : (token_ids ?? []) })]];
+  const { chain, contract, min, token_id, token_ids, admit_expired } = rule[kind] as StoredRule;
+  const ids = token_id !== undefined ? [token_id] : (token_ids ?? []);
+  return [[condition({ kind, chain, contract, min: String(min ?? 1), ids, ...(admit_expired && { admitsExpired: true }) })]];
 }
 
 const limited = (ways: Condition[][]): Condition[][] | undefined => (ways.length <= mostWays ? ways : undefined);
@@ -97,7 +108,7 @@ function ruleOf(c: Condition): Gate {
     case 'allow':
       return { allow: c.wallets };
     case 'erc721':
-      return { erc721: { ...at, ...ids, min: Number(c.min) } };
+      return { erc721: { ...at, ...ids, min: Number(c.min), ...(c.admitsExpired && { admit_expired: true }) } };
     case 'erc1155':
       return { erc1155: { ...at, token_id: c.ids[0] ?? '0', min: Number(c.min) } };
     case 'erc20':

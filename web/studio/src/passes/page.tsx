@@ -157,9 +157,8 @@ function PictureChoice({ pass, name, changed }: { pass: Pass; name: string; chan
   );
 }
 
-function Videos({ pass: { videos, video_count, collection } }: { pass: Pass }): JSX.Element {
-  const ignoresExpiry = (v: Pass['videos'][number]): boolean => !!collection?.lasts_seconds && !v.checks_expiry;
-  const shown = videos.toSorted((a, b) => Number(ignoresExpiry(b)) - Number(ignoresExpiry(a))).slice(0, mostVideos);
+function Videos({ pass: { videos, video_count } }: { pass: Pass }): JSX.Element {
+  const shown = videos.slice(0, mostVideos);
   return (
     <section class="panel">
       <h2>{t('Videos')}</h2>
@@ -172,11 +171,7 @@ function Videos({ pass: { videos, video_count, collection } }: { pass: Pass }): 
             <a dir="auto" href={to('video', v.id)}>
               {v.title}
             </a>
-            {ignoresExpiry(v) && (
-              <p class="note stop">
-                {t('Expired passes open it too. Remove the pass from its rule, and add it again.')}
-              </p>
-            )}
+            {!v.checks_expiry && <p class="note">{t('Expired passes open it too.')}</p>}
           </li>
         ))}
       </ul>

@@ -35,7 +35,7 @@ function priceOf(typed: string, currency: Pass['currencies'][number] | undefined
 export function Sell({ pass, wallet, earlier, close }: Props): JSX.Element {
   const own = pass.collection;
   const left = own?.left ?? 10_000;
-  const needsExpiry = !own && pass.videos.some((v) => v.checks_expiry);
+  const needsExpiry = !own && pass.videos.some((v) => v.needs_expiry);
   const [price, setPrice] = useState('');
   const [token, setToken] = useState(''); // empty for the chain's coin
   const [number, setNumber] = useState(String(Math.min(100, left)));
