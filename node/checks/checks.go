@@ -50,7 +50,8 @@ type Site struct {
 	Admitted func() []api.AdmittedNode
 	// ReadContract has a watcher read any contract.
 	ReadContract func(context.Context, model.ChainID)
-	Library      Library // the caller runs it
+	Library      Library       // the caller runs it
+	Stricter     StricterGates // and this
 	// Settings returns the effective configuration, so that remedies lead to the studio where that can help.
 	Settings func() conf.Config
 
@@ -83,7 +84,8 @@ type facts struct {
 	hadEdges     bool // an edge has joined at some time
 	restored     []health.Reason
 	signOn       signOn
-	stock        *stock // nil until the first search has ended
+	stricter     []string // videos
+	stock        *stock   // nil until the first search has ended
 
 	payments *paystatus.Report
 	cards    *cards.Health
@@ -97,6 +99,7 @@ type facts struct {
 func (s *Site) Look(ctx context.Context) []alert.Finding {
 	f := s.clusterFacts(ctx)
 	f.stock = s.Library.last.Load()
+	f.stricter = s.Stricter.recent(f.now)
 	f.signOn = s.signOn()
 	if s.Restored != nil {
 		f.restored = s.Restored()

@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
+	"strings"
 	"sync/atomic"
 	"time"
 
@@ -191,6 +192,8 @@ func (f facts) checkVideos() alert.Finding {
 		return finding(name, check.Failing, "published videos are damaged, so parts of them cannot be played", problem{
 			fmt.Sprintf("the store has corrupt blocks of %.100q and at least %d more", f.stock.damaged[0], len(f.stock.damaged)-1),
 			"check the disk. Then restore a backup (docs/runbooks/damaged-files.md#video-content), or replace or unpublish these videos"})
+	case len(f.stricter) > 0:
+		return finding(name, check.Warning, "the upgrade has made some gates stricter", problem{stricterCause + strings.Join(f.stricter, ", "), stricterRemedy})
 	}
 	return ok(name, "no published video is missing", "the store has content for each published video")
 }

@@ -3,6 +3,7 @@ package origin
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strings"
 
 	"github.com/streamgate/streamgate/chain/chains"
@@ -10,6 +11,7 @@ import (
 	"github.com/streamgate/streamgate/node/checks"
 	"github.com/streamgate/streamgate/origin/events/alert"
 	"github.com/streamgate/streamgate/origin/shop/mail/relay"
+	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
 // buildChecks builds the monitor of the site's checks.
@@ -32,6 +34,8 @@ func (r *role) buildChecks() (err error) {
 	site.Library.Chains = r.Chains
 	r.parts.AddService("search for videos without content", site.Library.Run)
 
+	r.nameStricterGates(&site.Stricter)
+
 	o := r.Conf.Origin
 	cfg := alert.Config{Source: site, Rows: r.rows.Bucket("alerts"), Tell: r.stream.events.Append, Address: relay.Address,
 		Mailer:   checks.Mailer{Outbox: r.outbox}, // a nil outbox is off
@@ -42,6 +46,27 @@ func (r *role) buildChecks() (err error) {
 	}
 	r.parts.Status = r.monitor
 	return nil
+}
+
+func (r *role) nameStricterGates(s *checks.StricterGates) {
+	s.Catalog, s.Parse = r.catalog, r.catalog.Parsed
+	s.Rows, s.Identify = r.rows.Bucket("alerts"), r.Watchers.Identify
+	s.Managed = func(ref model.TokenRef) (isManaged, expires bool) {
+		if r.passes == nil || !r.passes.Collections.Made(ref) {
+			return false, false
+		}
+		isTimed := slices.ContainsFunc(r.passes.Sales.Of(ref.Contract), func(sale passes.Sale) bool { return sale.Lasts > 0 })
+		return true, isTimed || slices.ContainsFunc(r.passes.Holders.Promises(ref.Contract), func(p passes.Promise) bool {
+			return !p.Permanent && p.State == passes.Held
+		})
+	}
+	s.TellTeam = func(subject, text string) error {
+		if !r.outbox.IsOn() {
+			return nil
+		}
+		return r.outbox.TellTeam(subject, subject, text)
+	}
+	r.parts.AddService("notice of stricter gates", s.Run)
 }
 
 // lacksVideos reports whether a price is not on sale. Drafts that nobody has paid for yet are merely being prepared.
