@@ -30,11 +30,11 @@ func keyCmd(d Deps, api *kit.API) *cobra.Command {
 	parent.PersistentFlags().BoolVar(&api.JSON, "json", false, "print JSON")
 	parent.AddCommand(keyCreateCmd(d, api),
 		kit.ListCmd(api, &cobra.Command{Use: "list", Short: "List the keys, with their last use", Args: cobra.NoArgs, Example: "  streamgate key list"},
-			"/v1/keys", "keys", "id", "name", "scopes", "test", "expires_at", "last_used_at", "created_by", "restricted"),
+			"/v1/keys", "keys", "id", "name", "scopes", "test", "expires_at", "last_used_at", "created_by", "suspended"),
 		removeMakerCmd(d, api, &cobra.Command{Use: "end KEY", Short: "Revoke a key: it stops working immediately",
-			Long: `Revoke a key. Its unused claim links, upload links, invitations, node codes, previews and viewer
-sessions end. Keys and webhooks that it created keep working unless you pass --cascade, as you
-should for a stolen key.`,
+			Long: `Revoke a key. Its upload links, invitations, node codes, previews and viewer sessions end, and the
+keys that it created are suspended. Its claim links and webhooks keep working. For a stolen key,
+pass --cascade, which revokes them too.`,
 			Example: "  streamgate key end c2vk5n7qtu   # an id that 'streamgate key list' shows\n  streamgate key end c2vk5n7qtu --cascade"}, "key"))
 	return parent
 }
@@ -48,9 +48,9 @@ func keyCreateCmd(d Deps, api *kit.API) *cobra.Command {
 		Long: `Create an API key and print its secret, which is shown only now. Programs send it as
 'Authorization: Bearer SECRET'; this program reads it from STREAMGATE_TOKEN.
 
-Scopes: videos:read, videos:write, sessions:read, people:read, people:write, nodes:read,
-nodes:write, audit:read, viewers:read, viewers:write. A scope that ends in :write includes the
-one that ends in :read.
+Scopes: videos:read, videos:write, orders:write, sessions:read, people:read, people:write,
+nodes:read, nodes:write, audit:read, viewers:read, viewers:write. A scope that ends in :write
+includes the one that ends in :read. A shop needs only orders:write, which videos:write includes.
 
 A key with viewers:write lets the backend of one site, which --site names, link the wallets of its
 users and open sessions for them.
@@ -58,7 +58,8 @@ users and open sessions for them.
 A test key only sees videos that were made with test keys, and its gates can only name test
 networks.`,
 		Example: "  streamgate key create website --scopes videos:read\n  streamgate key create cms --scopes videos:write,sessions:read --ttl 8760h\n" +
-			"  streamgate key create ci --scopes videos:write --test\n  streamgate key create club --scopes viewers:write --site https://club.example",
+			"  streamgate key create shop --scopes orders:write\n  streamgate key create ci --scopes videos:write --test\n" +
+			"  streamgate key create club --scopes viewers:write --site https://club.example",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			in := map[string]any{"name": args[0], "scopes": scopes, "test": test}
 			if ttl != 0 {

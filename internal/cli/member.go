@@ -37,9 +37,9 @@ func memberCmd(d Deps, api *kit.API) *cobra.Command {
 		kit.ListCmd(api, &cobra.Command{Use: "invitations", Short: "List the invitations that nobody has used yet", Args: cobra.NoArgs, Example: "  streamgate member invitations"},
 			"/v1/invitations", "invitations", "id", "name", "role", "expires_at", "created_by"),
 		removeMakerCmd(d, api, &cobra.Command{Use: "remove MEMBER", Short: "Remove a member, who is signed out everywhere",
-			Long: `Remove a member. Their invitations, links, node codes, previews and sessions end. Their keys,
-webhooks and whatever directs money keep working unless you pass --cascade; the command lists
-what remains.`,
+			Long: `Remove a member. Their invitations, upload links, node codes, previews and sessions end. Their keys,
+webhooks and addresses for alerts are listed first, and are suspended until an owner adopts them.
+Sales and customers' claim links keep working. After a theft, pass --cascade, which revokes all.`,
 			Example: "  streamgate member remove c2vk5n7qtu   # an id that 'streamgate member list' shows\n  streamgate member remove c2vk5n7qtu --cascade"}, "member"),
 		kit.RemoveCmd(api, "uninvite INVITATION", "Revoke an invitation", "  streamgate member uninvite c2vk5n7qtu", "/v1/invitations/%s"))
 	return parent

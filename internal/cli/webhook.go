@@ -16,7 +16,7 @@ func webhookCmd(d Deps, api *kit.API) *cobra.Command {
 	parent.PersistentFlags().BoolVar(&api.JSON, "json", false, "print JSON")
 	parent.AddCommand(
 		kit.ListCmd(api, &cobra.Command{Use: "list", Short: "List the webhooks", Args: cobra.NoArgs, Example: "  streamgate webhook list"},
-			"/v1/webhooks", "webhooks", "id", "url", "types", "enabled", "reason", "created_by"),
+			"/v1/webhooks", "webhooks", "id", "url", "types", "enabled", "suspended", "reason", "created_by"),
 		kit.ListCmd(api, &cobra.Command{Use: "deliveries WEBHOOK", Short: "List what was sent to a webhook, the newest events first", Args: cobra.ExactArgs(1), Example: "  streamgate webhook deliveries 02k4… --limit 20"},
 			"/v1/webhooks/%s/deliveries", "deliveries", "id", "type", "state", "attempts", "status", "error"),
 		webhookCreateCmd(d, api), webhookTestCmd(d, api), webhookRotateCmd(d, api),

@@ -9,6 +9,7 @@ import (
 	"github.com/streamgate/streamgate/chain/chains"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/node/checks"
+	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/events/alert"
 	"github.com/streamgate/streamgate/origin/shop/mail/relay"
 	"github.com/streamgate/streamgate/origin/shop/passes"
@@ -38,6 +39,7 @@ func (r *role) buildChecks() (err error) {
 
 	o := r.Conf.Origin
 	cfg := alert.Config{Source: site, Rows: r.rows.Bucket("alerts"), Tell: r.stream.events.Append, Address: relay.Address,
+		MayRead:  func(actor string) bool { return r.accounts.May(actor, account.NodesRead) },
 		Mailer:   checks.Mailer{Outbox: r.outbox}, // a nil outbox is off
 		SiteName: r.siteNamer(), PublicURL: strings.TrimSuffix(o.PublicURL, "/"), Log: r.Log.Named("checks")}
 

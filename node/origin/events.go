@@ -56,7 +56,7 @@ func (r *role) openEvents(master []byte) error {
 	if err != nil {
 		return err
 	}
-	if s.webhooks, err = webhook.Open(webhook.Config{DB: db, Events: s.events, Secrets: secrets, Networks: networks, Log: r.Log}); err != nil {
+	if s.webhooks, err = webhook.Open(webhook.Config{DB: db, Events: s.events, Secrets: secrets, Team: r.accounts, Networks: networks, Log: r.Log}); err != nil {
 		return err
 	}
 	r.parts.AddService("events", s.events.Run)

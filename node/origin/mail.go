@@ -14,7 +14,6 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/locale"
 	"github.com/streamgate/streamgate/internal/net/domain"
-	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/media/crypt"
 	"github.com/streamgate/streamgate/origin/shop/emaillogin"
@@ -41,7 +40,6 @@ func (r *role) buildMail() (err error) {
 	}
 
 	cfg := mail.Config{DB: r.rows, Relay: server, DailyLimit: o.Mail.Limit(), Language: locale.Language(o.MailLanguage),
-		Backs:      func(m account.Maker) bool { return r.accounts.Valid(m, account.ToUse(account.VideosWrite)) },
 		Membership: func(order passes.Order) *model.Membership { return r.cards.Membership(order) }, // they are built next
 		TokenOf:    func(order string) string { return r.cards.Token(order) },
 		Team:       func() []string { return r.monitor.Recipients().Addresses },

@@ -154,9 +154,6 @@ func build(ctx context.Context, b *node.Base, s *shared) (node.Parts, error) {
 	if r.signer, err = receipt.NewSigner(b.Conf.Node.Name, b.Certs.Current); err != nil {
 		return r.parts, err
 	}
-	if err := r.buildAccounts(); err != nil {
-		return r.parts, err
-	}
 	if err := r.buildPayers(); err != nil {
 		return r.parts, err
 	}
@@ -241,6 +238,9 @@ func (r *role) openStorage(ctx context.Context, engine *postgres.Engine) error {
 		return err
 	}
 	if r.providers, err = crypt.NewSealer(master, "addresses of providers"); err != nil {
+		return err
+	}
+	if err := r.buildAccounts(); err != nil { // webhooks depend on them
 		return err
 	}
 	return r.openEvents(master)

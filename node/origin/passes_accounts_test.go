@@ -116,7 +116,7 @@ func TestReplacedLinkRescuesAPassFromAStolenMailbox(t *testing.T) {
 			}
 			return stolen, nil
 		}
-		_, err := p.passes.Accounts.Deliver(course, orders, accountOf, anyMaker)
+		_, err := p.passes.Accounts.Deliver(course, orders, accountOf)
 		succeed(t, err)
 	}
 	deliver(p.openLink(course, buyer), p.openLink(course, "1002"))

@@ -12,6 +12,7 @@ import (
 const (
 	VideosRead   = "videos:read"
 	VideosWrite  = "videos:write"
+	OrdersWrite  = "orders:write"  // claim links and renewals, for a shop. VideosWrite includes it
 	SessionsRead = "sessions:read" // who watches, receipts, events, statistics
 	PeopleRead   = "people:read"
 	PeopleWrite  = "people:write" // members, invitations, keys, webhooks
@@ -32,7 +33,8 @@ const (
 
 // Scopes lists the scopes that a key can have.
 func Scopes() []string {
-	return []string{VideosRead, VideosWrite, SessionsRead, PeopleRead, PeopleWrite, NodesRead, NodesWrite, AuditRead, ViewersRead, ViewersWrite}
+	return []string{VideosRead, VideosWrite, OrdersWrite, SessionsRead, PeopleRead, PeopleWrite, NodesRead, NodesWrite, AuditRead,
+		ViewersRead, ViewersWrite}
 }
 
 // Role is what a member may do.
@@ -55,7 +57,7 @@ func (r Role) Scopes() []string {
 	case Owner:
 		return Scopes()
 	case Editor:
-		return []string{VideosRead, VideosWrite, SessionsRead}
+		return []string{VideosRead, VideosWrite, OrdersWrite, SessionsRead}
 	case Analyst:
 		return []string{VideosRead, SessionsRead}
 	case Operator:
@@ -100,8 +102,7 @@ type Caller struct {
 	identity string    // the id of the entry behind SSO
 	deadline time.Time // when a session with SSO ends
 	proof    proof
-	epoch    int64    // as in Maker
-	withheld []string // scopes that a restricted key may use but not pass on
+	epoch    int64 // as in Maker
 }
 
 // AdminCaller is the caller with the admin token.
@@ -119,8 +120,8 @@ func (c Caller) May(scope string) bool {
 		return c.Kind != "" && c.Kind != Link
 	case VideosRead, PeopleRead, NodesRead, ViewersRead:
 		return slices.Contains(c.Scopes, scope) || slices.Contains(c.Scopes, scope[:len(scope)-len("read")]+"write")
-	case Upload:
-		return slices.Contains(c.Scopes, Upload) || slices.Contains(c.Scopes, VideosWrite)
+	case Upload, OrdersWrite:
+		return slices.Contains(c.Scopes, scope) || slices.Contains(c.Scopes, VideosWrite)
 	}
 	return slices.Contains(c.Scopes, scope)
 }

@@ -84,7 +84,7 @@ func (e Entry) Maker() Maker { return Maker{By: e.By, Epoch: cmp.Or(e.Epoch, e.C
 func (e Entry) need() Need { return toGive(e.Role.Scopes()) }
 
 // toGive is what it takes to give scopes to a member or a key.
-func toGive(scopes []string) Need { return ToAdmit(append([]string{PeopleWrite}, scopes...)...) }
+func toGive(scopes []string) Need { return ToUse(append([]string{PeopleWrite}, scopes...)...) }
 
 // old reports whether the entry can be forgotten.
 func (e Entry) old(now time.Time) bool {

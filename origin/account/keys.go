@@ -43,7 +43,7 @@ func (a *Accounts) AddKey(ctx context.Context, by Caller, k NewKey) (Entry, stri
 			return Entry{}, "", fault.At(op, fault.Invalid, "/scopes", "a test key cannot have %s, only %s", s, strings.Join(testScopes(), ", "))
 		}
 	}
-	if err := cmp.Or(by.MayAdmit("/scopes", toGive(k.Scopes).Scopes...), by.mayGiveSite(k)); err != nil {
+	if err := cmp.Or(by.mayGiveScopes("/scopes", toGive(k.Scopes).Scopes), by.mayGiveSite(k)); err != nil {
 		return Entry{}, "", err
 	}
 	e := Entry{Kind: Key, Name: k.Name, Scopes: slices.Compact(slices.Sorted(slices.Values(k.Scopes))), Test: k.Test, Site: k.Site, By: by.Actor()}
@@ -52,6 +52,30 @@ func (a *Accounts) AddKey(ctx context.Context, by Caller, k NewKey) (Entry, stri
 	} else if life > 0 {
 		e.ExpiresAt = a.cfg.Now().UTC().Truncate(time.Second).Add(life)
 	}
+	return a.issueKey(ctx, by, e)
+}
+
+// AdoptKey replaces a key by one of the caller's, with the same name, scopes and expiry. It has another id, so that no
+// origin can merge the old secret back in.
+func (a *Accounts) AdoptKey(ctx context.Context, by Caller, id string) (Entry, string, error) {
+	old, err := a.find(Key, id)
+	if err != nil {
+		return Entry{}, "", err
+	}
+
+	next := Entry{Kind: Key, Name: old.Name, Scopes: old.Scopes, Test: old.Test, Site: old.Site, ExpiresAt: old.ExpiresAt, By: by.Actor()}
+	next, secret, err := a.issueKey(ctx, by, next)
+	if err != nil {
+		return Entry{}, "", err
+	}
+
+	_, err = a.Remove(ctx, by, Key, id)
+	return next, secret, err
+}
+
+// issueKey gives a new key its secret, and stores it at all origins.
+func (a *Accounts) issueKey(ctx context.Context, by Caller, e Entry) (Entry, string, error) {
+	const op = "origin/account.issueKey"
 	e.ExpiresAt = by.Cap(e.ExpiresAt)
 	secret := newSecret()
 	e.SecretHash = hash(secret)
@@ -61,7 +85,7 @@ func (a *Accounts) AddKey(ctx context.Context, by Caller, k NewKey) (Entry, stri
 	}
 	a.share(ctx, e)
 	prefix := liveKey
-	if k.Test {
+	if e.Test {
 		prefix = testKey
 	}
 	return e, prefix + e.ID + secret, nil
@@ -110,6 +134,11 @@ func (a *Accounts) ByKey(text string) (Caller, error) {
 	if !ok || err != nil || !sameHash(e.SecretHash, hash(secret)) {
 		return Caller{}, fault.New("origin/account.ByKey", fault.Unauthorized, "this API key is unknown, expired or revoked: create a new one (streamgate key create)")
 	}
+	if _, isSuspended := a.Rights(e); isSuspended {
+		return Caller{}, fault.New("origin/account.ByKey", fault.Unauthorized,
+			"this API key is suspended, because its creator was removed, demoted or revoked: an owner can adopt it (streamgate grant adopt key %s)", id)
+	}
+
 	a.used(e)
 	a.mu.RLock()
 	defer a.mu.RUnlock()

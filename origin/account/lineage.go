@@ -2,7 +2,9 @@ package account
 
 import (
 	"maps"
+	"math"
 	"slices"
+	"strings"
 )
 
 // maxAncestors bounds a chain of working keys in which each made the next, because every key stores its chain.
@@ -18,12 +20,11 @@ type Lineage struct {
 	Epoch int64 `json:"maker_epoch,omitempty"`
 	// Ancestors are the member and the keys above a key that still worked when it was made, topmost first.
 	Ancestors []string `json:"ancestors,omitempty"`
-	// Orphaned is true for a key with an ancestor that was ended, other than in a rotation.
+	// Orphaned is true for a key with an ancestor that was ended, other than in a rotation. It is suspended for good.
 	Orphaned bool `json:"orphaned,omitempty"`
 	// Lost has, by scope, the ChangedAt of the last demotion that took the scope from a member.
 	Lost map[string]int64 `json:"lost_at_unix_millis,omitempty"`
-	// EndedBy is who ended a member or a key. It is empty for those that an early release ended, whose keys
-	// stay unrestricted.
+	// EndedBy is who ended a member or a key. It is empty for those that an early release ended: such a key counts as rotated.
 	EndedBy string `json:"ended_by,omitempty"`
 }
 
@@ -107,38 +108,81 @@ func (a *Accounts) orphaned(key Entry) bool {
 	return key.Orphaned
 }
 
-// responsible returns the member above a key, the zero Entry if there is none. The caller holds mu.
-func (a *Accounts) responsible(key Entry) Entry {
-	if above := a.ancestors(key); len(above) > 0 {
-		if e, known := a.actor(above[0]); known && e.Kind == Member {
-			return e
+// responsible returns the member who answers for an actor: the actor itself, or the one above a key, even if that key
+// has ended. It is empty if there is none, as for the admin token and its keys. The caller holds mu.
+func (a *Accounts) responsible(actor string) string {
+	for range maxAncestors {
+		key, known := a.actor(actor)
+		if !known || key.Kind != Key {
+			break
+		}
+
+		actor = key.By
+		if len(key.Ancestors) > 0 {
+			actor = key.Ancestors[0]
 		}
 	}
-	return Entry{}
+
+	if !strings.HasPrefix(actor, string(Member)+":") {
+		return ""
+	}
+	return actor
 }
 
-// keyCaller returns the caller that a key is, with what it may not pass on. The caller holds mu.
-func (a *Accounts) keyCaller(key Entry) Caller {
-	c, member := key.Caller(), a.responsible(key)
-	c.epoch = member.ChangedAt
+// Responsible returns the member who answers for a member or key, as an actor; empty if there is none.
+func (a *Accounts) Responsible(actor string) string {
+	a.mu.RLock()
+	defer a.mu.RUnlock()
+	return a.responsible(actor)
+}
+
+// May reports whether an actor works and has a scope now. Unlike with Valid, a promotion restores what a demotion took.
+// An empty actor counts as the admin token.
+func (a *Accounts) May(actor, scope string) bool {
+	return a.Valid(Maker{By: actor, Epoch: math.MaxInt64}, ToUse(scope))
+}
+
+// keyStanding judges a key by the member and the keys above it. Unless it is valid, the key is suspended. The caller
+// holds mu.
+func (a *Accounts) keyStanding(key Entry) standing {
 	if a.orphaned(key) {
-		c.withheld = Scopes()
+		return lapsed
+	}
+	return a.standing(Maker{By: a.responsible(key.Caller().Actor())}, Need{})
+}
+
+// keyCaller returns the caller that a key is, limited to what its member may do now. The caller holds mu.
+func (a *Accounts) keyCaller(key Entry) Caller {
+	c := key.Caller()
+	member, known := a.actor(a.responsible(c.Actor()))
+	if !known {
 		return c
 	}
-	for scope := range member.Lost {
-		if !slices.Contains(member.Role.Scopes(), scope) {
-			c.withheld = append(c.withheld, scope)
+
+	limit := member.Caller()
+	c.epoch = member.ChangedAt
+	c.Scopes = []string{}
+	for _, scope := range key.Scopes {
+		if scope == VideosWrite && !limit.May(scope) {
+			scope = VideosRead // which it includes, and every role has
+		}
+		if limit.May(scope) && !slices.Contains(c.Scopes, scope) {
+			c.Scopes = append(c.Scopes, scope)
 		}
 	}
 	return c
 }
 
-// Restricted reports whether a key may let fewer people and machines in than its scopes say, because a member or
-// key above it was removed, demoted or revoked.
-func (a *Accounts) Restricted(key Entry) bool {
+// Rights returns the scopes that a key has now. A suspended key has none, until somebody adopts it.
+func (a *Accounts) Rights(key Entry) (scopes []string, isSuspended bool) {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
-	return key.Kind == Key && len(a.keyCaller(key).withheld) > 0
+
+	scopes = a.keyCaller(key).Scopes
+	if len(scopes) == 0 || a.keyStanding(key) != valid {
+		return nil, true
+	}
+	return scopes, false
 }
 
 // Through returns an actor and the keys that it made, directly or through other keys. Ended keys are included.

@@ -27,7 +27,7 @@ func LoginID(secret string) string { return loginID(hash(secret), session{}) }
 func loginID(key []byte, _ session) string { return hex.EncodeToString(key[:loginIDBytes]) }
 
 // toLogIn is what a login link needs of its maker.
-func toLogIn() Need { return ToAdmit(PeopleWrite) }
+func toLogIn() Need { return ToUse(PeopleWrite) }
 
 // maker returns whose session or login link it is. Links of an early release have no epoch, so the time of
 // their creation stands in.

@@ -1,7 +1,6 @@
 package account
 
 import (
-	"slices"
 	"strings"
 	"time"
 
@@ -18,17 +17,10 @@ type Maker struct {
 }
 
 // Need is what the maker of a grant must be allowed to do for as long as the grant works.
-type Need struct {
-	Scopes []string
-	// Admits is true for grants that let a person, a program or a machine in. A restricted key cannot back them.
-	Admits bool
-}
+type Need struct{ Scopes []string }
 
-// ToUse is the Need of everyday grants, such as upload links.
+// ToUse returns the Need for some scopes.
 func ToUse(scopes ...string) Need { return Need{Scopes: scopes} }
-
-// ToAdmit is the Need of grants that let somebody in.
-func ToAdmit(scopes ...string) Need { return Need{Scopes: scopes, Admits: true} }
 
 // Maker returns what to store with a grant that the caller makes.
 func (c Caller) Maker() Maker { return Maker{By: c.Actor(), Epoch: c.epoch} }
@@ -39,18 +31,6 @@ func (c Caller) Cap(t time.Time) time.Time {
 		return c.ExpiresAt
 	}
 	return t
-}
-
-// MayAdmit fails with Forbidden unless the caller may let others in with these scopes. field is the input at fault.
-func (c Caller) MayAdmit(field string, scopes ...string) error {
-	if err := c.mayGiveScopes(field, scopes); err != nil {
-		return err
-	}
-	if slices.ContainsFunc(scopes, func(s string) bool { return slices.Contains(c.withheld, s) }) {
-		return fault.New("origin/account.MayAdmit", fault.Forbidden,
-			"%s cannot grant this access, because whoever created the key was removed, demoted or revoked: ask an owner for a new key", c)
-	}
-	return nil
 }
 
 // Valid reports whether a grant may be used: its maker is known, and has met the need ever since.
@@ -97,11 +77,16 @@ func (a *Accounts) standing(m Maker, n Need) standing {
 		return lapsed
 	}
 	who, member := e.Caller(), e
-	if e.Kind == Key && n.Admits {
-		who, member = a.keyCaller(e), a.responsible(e)
+	if e.Kind == Key {
+		if ofKey := a.keyStanding(e); ofKey != valid {
+			return ofKey
+		}
+		who = a.keyCaller(e)
+		member, _ = a.actor(a.responsible(m.By))
 	}
+
 	for _, s := range n.Scopes {
-		if !who.May(s) || slices.Contains(who.withheld, s) || member.Lost[s] > m.Epoch {
+		if !who.May(s) || member.Lost[s] > m.Epoch {
 			return lapsed
 		}
 	}
@@ -125,7 +110,7 @@ func (a *Accounts) Actor(name string) (e Entry, works bool) {
 	if !known {
 		return Entry{}, false
 	}
-	return e, e.open(a.cfg.Now())
+	return e, a.standing(Maker{By: name}, Need{}) == valid
 }
 
 // actor returns the entry of a member or key, also if it has ended. The caller holds mu.

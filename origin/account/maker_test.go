@@ -2,6 +2,7 @@ package account
 
 import (
 	"encoding/json"
+	"slices"
 	"testing"
 	"time"
 
@@ -62,7 +63,11 @@ func (m team) wantRefused(code string) {
 	wantKind(m.t, err, fault.Forbidden)
 }
 
-func admits(c Caller) bool { return c.MayAdmit("", PeopleWrite) == nil }
+// works reports whether a key is accepted.
+func (m team) works(key Caller) bool {
+	_, isSuspended := m.Rights(m.entries[key.ID])
+	return !isSuspended
+}
 
 // viaPreviousRelease returns records as an origin of the previous release passes them on.
 func viaPreviousRelease(t *testing.T, a *Accounts) Records {
@@ -114,34 +119,61 @@ func TestGrantsEndWithTheirMakerAndStayEnded(t *testing.T) {
 	}
 }
 
-func TestKeyOfAFormerOwnerWorksButLetsNobodyIn(t *testing.T) {
+func TestKeysAreLimitedToTheRoleOfTheirMember(t *testing.T) {
 	m := newTeam(t)
 	key := m.key(m.key(m.ada.Caller(), 0)(), 0)
-	m.makeAda(Operator)
-	if admits(key()) || key().MayAdmit("", NodesWrite) != nil {
-		t.Errorf("as an operator's key it withholds %v", key().withheld)
+	for _, role := range []Role{Editor, Analyst, Operator, Owner} {
+		m.makeAda(role)
+		if got, want := key().Scopes, slices.Sorted(slices.Values(role.Scopes())); !slices.Equal(slices.Sorted(slices.Values(got)), want) {
+			t.Errorf("the key of an %s has %v", role, got)
+		}
 	}
-	m.makeAda(Owner)
-	_, err := m.Join(t.Context(), m.invite(key()), model.Wallet{2})
-	must(t, err)
 
-	_, link, err := m.AddLink(key(), UploadLink{Video: "v"}, 0)
+	_, writer, err := m.AddKey(t.Context(), key(), NewKey{Name: "cms", Scopes: []string{VideosWrite}})
 	must(t, err)
+	_, shop, err := m.AddKey(t.Context(), key(), NewKey{Name: "shop", Scopes: []string{OrdersWrite}})
+	must(t, err)
+	m.makeAda(Analyst)
+	if who, err := m.ByKey(writer); err != nil || !slices.Equal(who.Scopes, []string{VideosRead}) {
+		t.Errorf("%v, %v", who.Scopes, err)
+	}
+	_, err = m.ByKey(shop)
+	wantKind(t, err, fault.Unauthorized)
+}
+
+func TestKeysEndWithTheirMemberAtEveryOriginUntilTheyAreAdopted(t *testing.T) {
+	m := newTeam(t)
+	other := opened(t, "o2", m.clock)
+	old, secret, err := m.AddKey(t.Context(), m.key(m.ada.Caller(), 0)(), NewKey{Name: "cms", Scopes: []string{VideosWrite}})
+	must(t, err)
+	who, err := m.ByKey(secret)
+	must(t, err)
+	_, link, err := m.AddLink(who, UploadLink{Video: "v"}, 0)
+	must(t, err)
+	syncBoth(t, m.Accounts, other)
+	wantDead := func() {
+		t.Helper()
+		syncBoth(t, m.Accounts, other)
+		for _, a := range []*Accounts{m.Accounts, other} {
+			_, err := a.ByKey(secret)
+			wantKind(t, err, fault.Unauthorized)
+		}
+	}
+
 	m.end(AdminCaller(), m.ada.Caller())
-	_, err = m.Link(link)
-	must(t, err)
-	eve, owner := join(t, m.Accounts, "Eve", Analyst, 3), Owner
-	_, _, err = m.Invite(t.Context(), key(), "Ada", Analyst, 0)
-	wantKind(t, err, fault.Forbidden)
-	_, _, err = m.AddKey(t.Context(), key(), NewKey{Name: "x", Scopes: []string{VideosRead}})
-	wantKind(t, err, fault.Forbidden)
-	_, err = m.ChangeMember(t.Context(), key(), eve.ID, nil, &owner)
-	wantKind(t, err, fault.Forbidden)
-
+	wantDead()
+	if _, err := m.Link(link); err == nil {
+		t.Error("the key's upload link works")
+	}
 	m.clock.now = start.Add(keepEnded + time.Hour)
-	must(t, m.prune())
-	if _, known := m.entries[m.ada.ID]; known || admits(key()) || !key().May(VideosWrite) {
-		t.Errorf("after the member is forgotten (known %v): %+v", known, key())
+	must(t, m.prune()) // forgets the member
+	wantDead()
+
+	_, fresh, err := other.AdoptKey(t.Context(), AdminCaller(), old.ID)
+	must(t, err)
+	wantDead()
+	if who, err := m.ByKey(fresh); err != nil || who.Name != "cms" || !slices.Equal(who.Scopes, old.Scopes) {
+		t.Errorf("the adopted key: %+v, %v", who, err)
 	}
 }
 
@@ -150,23 +182,32 @@ func TestRotationKeepsTheSuccessorsPowers(t *testing.T) {
 		m := newTeam(t)
 		parent := m.key(m.ada.Caller(), 0)
 		old := m.key(parent(), 0)
-		successor, sibling, code := m.key(old(), 0), m.key(old(), 0), m.invite(old())
-		m.end(map[string]Caller{"itself": old(), "successor": successor(), "admin": AdminCaller(), "parent": parent()}[ender], old())
+		successor, sibling, code := m.key(old(), 0)(), m.key(old(), 0)(), m.invite(old())
+		m.end(map[string]Caller{"itself": old(), "successor": successor, "admin": AdminCaller(), "parent": parent()}[ender], old())
 		m.wantRefused(code)
-		if got := [2]bool{admits(successor()), admits(sibling())}; got != want {
-			t.Errorf("ended by %s: successor and sibling admit %v, want %v", ender, got, want)
+		if got := [2]bool{m.works(successor), m.works(sibling)}; got != want {
+			t.Errorf("ended by %s: successor and sibling work %v, want %v", ender, got, want)
 		}
 	}
-	m := newTeam(t)
-	key := m.key(m.ada.Caller(), 0)
-	for range 2 * maxAncestors {
-		next := m.key(key(), 0)
-		m.end(next(), key())
-		key = next
-	}
-	m.end(AdminCaller(), m.ada.Caller())
-	if admits(key()) || !m.Through(m.ada.Caller().Actor())[key().Actor()] {
-		t.Error("rotations cut a key loose from its member")
+
+	for _, top := range []Kind{Member, Admin} {
+		m := newTeam(t)
+		key := m.key(map[Kind]Caller{Member: m.ada.Caller(), Admin: AdminCaller()}[top], 0)()
+		for range 2 * maxAncestors {
+			next := m.key(key, 0)()
+			m.end(next, key)
+			key = next
+		}
+		m.clock.now = start.Add(keepEnded + time.Hour)
+		must(t, m.prune())
+		if !m.works(key) {
+			t.Errorf("%s: the key has ended with the records of its predecessors", top)
+		}
+
+		m.end(AdminCaller(), m.ada.Caller())
+		if isAdas := top == Member; m.works(key) == isAdas || m.Through(m.ada.Caller().Actor())[key.Actor()] != isAdas {
+			t.Errorf("%s: rotations have changed who answers for the key", top)
+		}
 	}
 }
 
@@ -205,8 +246,8 @@ func TestDemotionAtAnotherOriginEndsGrantsHere(t *testing.T) {
 		<-lapses
 		_, err := m.Exchange(viaPreviousRelease(t, m.Accounts)) // an echo erases nothing
 		must(t, err)
-		if admits(key()) {
-			t.Errorf("previous release %v: the key is unrestricted", previous)
+		if key().May(PeopleWrite) {
+			t.Errorf("previous release %v: the key is not limited", previous)
 		}
 		m.makeAda(Owner)
 		m.wantRefused(code)
@@ -217,7 +258,7 @@ func TestDataOfThePreviousRelease(t *testing.T) {
 	m := newTeam(t)
 	stays, goes := m.ada.Caller(), join(t, m.Accounts, "Bob", Owner, 2).Caller()
 	good, bad := m.invite(stays), m.invite(goes)
-	ofStays, ofGoes := m.key(m.key(stays, 0)(), 0), m.key(goes, 0)
+	ofStays, ofGoes := m.key(m.key(stays, 0)(), 0)(), m.key(m.key(goes, 0)(), 0)()
 	// The previous release removed Bob, and recorded no lineage and no makers of links.
 	for _, e := range viaPreviousRelease(t, m.Accounts).Entries {
 		e.Ended = e.Ended || e.ID == goes.ID
@@ -229,13 +270,20 @@ func TestDataOfThePreviousRelease(t *testing.T) {
 	must(t, m.links.Put(hash(link), raw))
 
 	m.wantRefused(bad)
+	if m.works(ofGoes) || !m.works(ofStays) {
+		t.Errorf("the key of a removed member works: %v; that of another: %v", m.works(ofGoes), m.works(ofStays))
+	}
+	delete(m.entries, goes.ID)
+	if m.works(ofGoes) {
+		t.Error("the key of a forgotten member works")
+	}
 	_, err = m.Join(t.Context(), good, model.Wallet{3})
 	must(t, err)
 	m.end(AdminCaller(), stays)
 	_, err = m.Link(link)
 	must(t, err)
-	if !admits(ofGoes()) || admits(ofStays()) {
-		t.Errorf("key of a member removed before the upgrade admits: %v; after it: %v", admits(ofGoes()), admits(ofStays()))
+	if m.works(ofStays) {
+		t.Error("the key works after its member's removal")
 	}
 }
 
@@ -247,7 +295,7 @@ func TestLineageSurvivesARestart(t *testing.T) {
 	m.makeAda(Owner)
 	again, err := Open(m.cfg, m.db)
 	must(t, err)
-	if !again.Lapsed(ada.Maker(), ToUse(VideosWrite)) || !again.Lapsed(key.Maker(), ToAdmit(NodesWrite)) || !again.Valid(key.Maker(), ToUse(VideosWrite)) {
+	if !again.Lapsed(ada.Maker(), ToUse(VideosWrite)) || !again.Lapsed(key.Maker(), ToUse(NodesWrite)) || !again.Valid(key.Maker(), ToUse(VideosRead)) {
 		t.Errorf("%+v", again.entries)
 	}
 	if stranger := (Maker{By: "key:unheard"}); again.Valid(stranger, Need{}) || again.Lapsed(stranger, Need{}) {

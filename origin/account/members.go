@@ -30,7 +30,7 @@ func (a *Accounts) Invite(ctx context.Context, by Caller, name string, role Role
 		return Entry{}, "", err
 	}
 	need := toGive(role.Scopes())
-	if err := cmp.Or(by.mayGive(role), by.MayAdmit("/role", need.Scopes...)); err != nil {
+	if err := cmp.Or(by.mayGive(role), by.mayGiveScopes("/role", need.Scopes)); err != nil {
 		return Entry{}, "", err
 	}
 	life, err := lifetime(life, defaultInvitation, minInvitation, maxInvitation)
@@ -155,7 +155,7 @@ func (a *Accounts) ChangeMember(ctx context.Context, by Caller, id string, name 
 	var need Need
 	if role != nil {
 		need = toGive(role.Scopes())
-		if err := cmp.Or(by.mayGive(*role), by.MayAdmit("/role", need.Scopes...)); err != nil {
+		if err := cmp.Or(by.mayGive(*role), by.mayGiveScopes("/role", need.Scopes)); err != nil {
 			return Entry{}, err
 		}
 	}

@@ -95,6 +95,12 @@ func (a *Accounts) Run(ctx context.Context) error {
 		}
 	}
 
+	for _, key := range a.List(Key) {
+		if _, isSuspended := a.Rights(key); isSuspended {
+			a.cfg.Log.Warn("API key suspended until an owner adopts it", zap.String("id", key.ID), zap.String("name", key.Name))
+		}
+	}
+
 	return a.replicator.Run(ctx, func() {
 		if err := a.prune(); err != nil {
 			a.cfg.Log.Warn("old accounts not deleted", zap.Error(err))

@@ -46,7 +46,7 @@ func (a *Accounts) addRecovery(by Caller, id string, keep bool, secretHash []byt
 	}
 
 	need := toGive(member.Role.Scopes())
-	if err := cmp.Or(by.MayAdmit("member", need.Scopes...), a.stillMay(by, need), a.passkeyStillWorks(by)); err != nil {
+	if err := cmp.Or(by.mayGiveScopes("member", need.Scopes), a.stillMay(by, need), a.passkeyStillWorks(by)); err != nil {
 		return nil, err
 	}
 	ending := a.listLocked(Recovery)

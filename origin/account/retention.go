@@ -54,7 +54,7 @@ func (a *Accounts) makeRoom() error {
 // holds mu.
 func (a *Accounts) forgetOld() error {
 	const op = "origin/account.forgetOld"
-	if _, err := a.settle(); err != nil { // keys must not lose the reason for their restriction
+	if _, err := a.settle(); err != nil { // keys must not lose the reason for their suspension
 		return fault.Wrap(op, err)
 	}
 	now := a.cfg.Now()

@@ -11,6 +11,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model/check"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/node/checks"
+	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/events/alert"
 	"github.com/streamgate/streamgate/origin/shop/mail"
 	"github.com/streamgate/streamgate/origin/shop/mail/relay"
@@ -30,7 +31,8 @@ func (oldBackups) Retry() {}
 
 func (w *origin) monitor(db *kv.DB, outbox *mail.Outbox) *alert.Monitor {
 	m, err := alert.Open(alert.Config{Source: oldBackups{}, Rows: db.Bucket("alerts"), Tell: w.events.Append,
-		Mailer: checks.Mailer{Outbox: outbox}, Address: relay.Address, SiteName: func() string { return "Yard" }, Log: zap.NewNop()})
+		MayRead: func(actor string) bool { return w.accounts.May(actor, account.NodesRead) },
+		Mailer:  checks.Mailer{Outbox: outbox}, Address: relay.Address, SiteName: func() string { return "Yard" }, Log: zap.NewNop()})
 	must(w.t, err)
 	return m
 }
@@ -63,4 +65,31 @@ func TestAddressesForAlertsAreSetAndTested(t *testing.T) {
 	if log := w.want(200, nil, "GET", "/v1/audit?action=alerts.set", ""); !strings.Contains(string(log.Bytes), "ida@yard.example") {
 		t.Errorf("audit log: %s", log.Bytes)
 	}
+}
+
+func TestAddressForAlertsEndsWithTheMemberWhoEnteredIt(t *testing.T) {
+	w, _, id, cookie := withOwners(t)
+	wantEmailed := func(want ...string) {
+		t.Helper()
+		var got check.Recipients
+		w.want(202, &got, "POST", "/v1/alerts:test", "")
+		if !slices.Equal(got.Addresses, want) || len(got.LastEmails) != len(want) {
+			t.Errorf("%+v, want %v", got, want)
+		}
+	}
+	w.want(200, nil, "PUT", "/v1/alerts", `{"addresses":["bob@yard.example"]}`)
+	w.by(cookie, 200, "PUT", "/v1/alerts", `{"addresses":["bob@yard.example","ada@yard.example","ops@yard.example"]}`)
+	w.wantKinds("member:"+id, "alert_address alert_address studio_session")
+
+	w.want(200, nil, "PATCH", "/v1/members/"+id, `{"role":"editor"}`)
+	wantEmailed("bob@yard.example")
+	w.want(200, nil, "PATCH", "/v1/members/"+id, `{"role":"operator"}`)
+	wantEmailed("bob@yard.example", "ada@yard.example", "ops@yard.example")
+	w.want(204, nil, "DELETE", "/v1/members/"+id, "")
+	wantEmailed("bob@yard.example")
+
+	w.want(200, nil, "POST", "/v1/grants/alert_address/ops@yard.example:adopt", "")
+	w.want(200, nil, "POST", "/v1/grants:revoke", `{"created_by":"member:`+id+`"}`)
+	wantEmailed("bob@yard.example", "ops@yard.example")
+	w.wantKinds("member:"+id, "")
 }

@@ -45,9 +45,9 @@ type AdmittedNode struct {
 // as much as inviting an owner.
 func ToInviteNode(roles []model.Role) account.Need {
 	if slices.Contains(roles, model.OriginRole) {
-		return account.ToAdmit(account.Owner.Scopes()...)
+		return account.ToUse(account.Owner.Scopes()...)
 	}
-	return account.ToAdmit(account.NodesWrite)
+	return account.ToUse(account.NodesWrite)
 }
 
 // joinNames writes a list with commas.
@@ -93,9 +93,6 @@ func (s *Server) inviteNode(w http.ResponseWriter, r *http.Request) error {
 	who, scopes := account.CallerOf(r.Context()), ToInviteNode(in.Roles).Scopes
 	if slices.ContainsFunc(scopes, func(scope string) bool { return !who.May(scope) }) {
 		return fault.At(op, fault.Forbidden, "/roles", "an origin holds all keys and accounts, so only an owner, or a key with all scopes, can invite one")
-	}
-	if err := who.MayAdmit("/roles", scopes...); err != nil {
-		return err
 	}
 	v := NodeInvite{Roles: in.Roles, Region: in.Region, Name: in.Name, Reusable: in.Reusable, By: who.Actor(), Epoch: who.Maker().Epoch, NotAfter: who.ExpiresAt}
 	if in.ExpiresIn != "" {

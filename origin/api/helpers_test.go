@@ -137,7 +137,8 @@ func open(t *testing.T, cl cluster, options ...func(*origin)) *origin {
 	w.activity = activity.New(w.events, nil, zap.NewNop())
 	secrets, err := crypt.NewSealer(bytes.Repeat([]byte{1}, 32), "webhook secrets")
 	must(t, err)
-	w.webhooks, err = webhook.Open(webhook.Config{DB: db, Events: w.events, Secrets: secrets, Networks: []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}})
+	w.webhooks, err = webhook.Open(webhook.Config{DB: db, Events: w.events, Secrets: secrets, Team: w.accounts,
+		Networks: []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}})
 	must(t, err)
 	w.ca, err = tlsutil.NewAuthority(t.TempDir())
 	must(t, err)

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 )
 
 const crewLinks = crewPath + "/claim_links"
@@ -56,16 +57,63 @@ func TestCancellingSaysWhenNoOrderHasTheID(t *testing.T) {
 	}
 }
 
-func TestUnusedLinksEndWithTheirMaker(t *testing.T) {
-	w := open(t, cluster{})
-	id, key := w.key(`{"name":"shop","scopes":["videos:write"]}`)
-	old := w.link(`{"order_id":"1"}`, key...)
+func TestUnusedLinksOutlastTheirMaker(t *testing.T) {
+	t.Parallel() // the claim waits for a transaction
+	w, _, member, cookie := withOwners(t)
+	id, rotated := w.key(`{"name":"shop","scopes":["orders:write"]}`)
+	_, expiring := w.key(`{"name":"trial","scopes":["orders:write"],"expires_in":"1h"}`)
+	links := []linkAnswer{w.link(`{"order_id":"1"}`, rotated...), w.link(`{"order_id":"2"}`, expiring...)}
+	links = append(links, linkAnswer{URL: w.by(cookie, 200, "POST", crewLinks, `{"order_id":"3"}`).URL})
+
+	w.skew.Store(int64(2 * time.Hour))
 	w.want(204, nil, "DELETE", "/v1/keys/"+id, "")
-	w.want(409, nil, "POST", "/v1/claims", old.claimWith(ada))
-	if fresh := w.link(`{"order_id":"1"}`); fresh.State != "open" || fresh.URL == old.URL {
-		t.Errorf("%+v", fresh)
+	w.want(204, nil, "DELETE", "/v1/members/"+member, "")
+	for _, l := range links {
+		_, secret, _ := strings.Cut(l.URL, "#")
+		w.wantProblem(200, `"state":"open"`, "POST", "/v1/claims:read", `{"secret":"`+secret+`"}`)
 	}
+	w.wantKinds("member:"+member, "claim_link")
+	w.want(200, nil, "POST", "/v1/claims", links[0].claimWith(ada))
+}
+
+func TestRevokingAStolenKeyEndsItsLinksAndOffersNewOnes(t *testing.T) {
+	w := open(t, cluster{})
+	id, key := w.key(`{"name":"shop","scopes":["orders:write"]}`)
+	old := w.link(`{"order_id":"1","email":"ida@yard.example"}`, key...)
+	w.link(`{"order_id":"no address"}`, key...)
+	w.link(`{"order_id":"forged","email":"thief@yard.example"}`, key...)
+	w.link(`{"order_id":"unpaid","email":"uwe@yard.example","paid_until":"2020-01-01T00:00:00Z"}`, key...)
+	others := w.link(`{"order_id":"by somebody else"}`)
+
+	byKey := `{"created_by":"key:` + id + `"}`
+	w.want(204, nil, "DELETE", "/v1/keys/"+id, "")
+	w.wantProblem(200, `"ended_claim_links":3`, "POST", "/v1/grants:revoke", byKey)
+	w.want(409, nil, "POST", "/v1/claims", old.claimWith(ada))
+
+	w.want(200, nil, "POST", crewLinks+":cancel", `{"order_id":"forged"}`)
+	w.wantProblem(200, `{"emails":1,"links":2}`, "POST", "/v1/claim_links:reissue", byKey)
+	w.wantProblem(200, `{"emails":0,"links":0}`, "POST", "/v1/claim_links:reissue", byKey)
 	w.want(404, nil, "POST", "/v1/claims", old.claimWith(ada))
+	if got := strings.Join(w.mailed(), " "); got != "ida@yard.example" || w.link(`{"order_id":"by somebody else"}`) != others {
+		t.Errorf("emails for %q", got)
+	}
+}
+
+func TestKeyOfAShopReachesOnlyOrders(t *testing.T) {
+	w, _, _, _ := withOwners(t)
+	for _, scope := range []string{"orders:write", "videos:write"} {
+		_, key := w.key(`{"name":"shop","scopes":["` + scope + `"]}`)
+		order := `{"order_id":"` + scope + `"`
+		w.by(key, 200, "POST", crewLinks, order+`,"mail":"ida@yard.example","lasts_seconds":86400}`)
+		w.by(key, 202, "POST", crewPath+":renew", order+`,"until":"`+time.Now().AddDate(1, 0, 0).UTC().Format(time.RFC3339)+`"}`)
+		w.by(key, 200, "POST", crewLinks+":cancel", order+`}`)
+	}
+
+	_, key := w.key(`{"name":"shop","scopes":["orders:write"]}`)
+	for _, call := range [][2]string{{"DELETE", "/v1/videos/film"}, {"PUT", "/v1/videos/film/gate"}, {"PUT", "/v1/videos/film/offer"},
+		{"POST", crewPath + "/sales"}, {"POST", crewPath + ":setProfile"}, {"PATCH", crewPath + "/offer"}, {"GET", crewLinks}, {"GET", "/v1/videos"}} {
+		w.by(key, 403, call[0], call[1], "")
+	}
 }
 
 func TestErasingAWalletErasesItsNameAndOrder(t *testing.T) {

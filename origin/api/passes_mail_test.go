@@ -11,7 +11,6 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/internal/walletlist"
-	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/shop/mail"
 	"github.com/streamgate/streamgate/origin/shop/mail/relay"
 	"github.com/streamgate/streamgate/origin/shop/passes"
@@ -21,7 +20,7 @@ import (
 func (w *origin) outbox(db *kv.DB, orders *passes.Service) *mail.Outbox {
 	server, err := relay.New(conf.Origin{Mail: conf.Mail{Server: "smtp://127.0.0.1:1", From: "passes@yard.example"}})
 	must(w.t, err)
-	o, err := mail.Open(mail.Config{DB: db, Relay: server, DailyLimit: 100, Buyers: orders.Buyers, Backs: func(account.Maker) bool { return true },
+	o, err := mail.Open(mail.Config{DB: db, Relay: server, DailyLimit: 100, Buyers: orders.Buyers,
 		Membership: func(passes.Order) *model.Membership { return nil },
 		OwnTexts:   func() model.EmailTexts { return w.catalog.Storefront().EmailTexts },
 		Brand:      func() brand.Brand { return brand.Brand{} }, PublicURL: "https://yard.example", Log: zap.NewNop()})

@@ -30,17 +30,17 @@ const (
 
 // grant is anything that gives access or directs money, in answers.
 type grant struct {
-	Kind       string        `json:"kind"`
-	ID         string        `json:"id"`
-	Name       string        `json:"name,omitempty"`
-	CreatedBy  string        `json:"created_by,omitempty"`
-	CreatedAt  time.Time     `json:"created_at,omitzero"`
-	ExpiresAt  time.Time     `json:"expires_at,omitzero"`
-	Video      model.VideoID `json:"video,omitempty"`
-	Site       model.Site    `json:"site,omitempty"`
-	Restricted bool          `json:"restricted,omitempty"` // of a key
-	Payee      string        `json:"payee,omitempty"`
-	Paused     bool          `json:"paused,omitempty"`
+	Kind      string        `json:"kind"`
+	ID        string        `json:"id"`
+	Name      string        `json:"name,omitempty"`
+	CreatedBy string        `json:"created_by,omitempty"`
+	CreatedAt time.Time     `json:"created_at,omitzero"`
+	ExpiresAt time.Time     `json:"expires_at,omitzero"`
+	Video     model.VideoID `json:"video,omitempty"`
+	Site      model.Site    `json:"site,omitempty"`
+	Suspended bool          `json:"suspended,omitempty"` // until an owner adopts it
+	Payee     string        `json:"payee,omitempty"`
+	Paused    bool          `json:"paused,omitempty"`
 	// For callers with people:read:
 	CreatorName   string `json:"creator_name,omitempty"`
 	CreatorStatus string `json:"creator_status,omitempty"`
@@ -104,8 +104,6 @@ func (s *Server) describeCreator(g *grant) {
 	g.CreatorName = e.Name
 	if !works {
 		g.CreatorStatus = "ended"
-	} else if s.Accounts.Restricted(e) {
-		g.CreatorStatus = "restricted"
 	}
 }
 
@@ -268,6 +266,7 @@ func (s *Server) revokeGrants(w http.ResponseWriter, r *http.Request) error {
 		spared = s.Accounts.Through(who.Actor())
 	}
 	var ended []grant
+	counts := map[string]int{}
 	var failed error
 	for _, k := range s.grantKinds() {
 		if k.end == nil || k.ofViewer || !who.May(k.write) {
@@ -284,6 +283,7 @@ func (s *Server) revokeGrants(w http.ResponseWriter, r *http.Request) error {
 		}
 		if failed = cmp.Or(failed, err); err == nil {
 			ended = append(ended, some...)
+			counts[k.name] = len(some)
 		}
 	}
 	detail := map[string]string{"created_by": in.CreatedBy, "ended": strconv.Itoa(len(ended))}
@@ -300,7 +300,7 @@ func (s *Server) revokeGrants(w http.ResponseWriter, r *http.Request) error {
 	if failed != nil {
 		return failed
 	}
-	return rest.Send(w, http.StatusOK, map[string]any{"ended": rest.Listed(shown), "ended_count": len(ended)})
+	return rest.Send(w, http.StatusOK, map[string]any{"ended": rest.Listed(shown), "ended_count": len(ended), "ended_claim_links": counts["claim_link"]})
 }
 
 // EndLapsed ends the grants whose makers were removed or demoted, until ctx ends. It catches up on changes at other

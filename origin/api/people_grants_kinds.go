@@ -3,6 +3,7 @@ package api
 import (
 	"cmp"
 	"context"
+	"net/http"
 	"slices"
 	"strings"
 
@@ -13,6 +14,7 @@ import (
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/api/shop"
 	"github.com/streamgate/streamgate/origin/catalog"
+	"github.com/streamgate/streamgate/origin/events/webhook"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/moneygrant"
 	"github.com/streamgate/streamgate/origin/shop/passes"
@@ -34,6 +36,8 @@ type grantKind struct {
 	end func(ctx context.Context, grants []grant) error
 	// confirm is nil unless they direct money.
 	confirm func(who account.Caller, g grant) error
+	// adopt is nil unless they are suspended when their maker leaves.
+	adopt func(ctx context.Context, g grant) (adoption, error)
 }
 
 // grantKinds lists everything that gives access or directs money. Keys come after the kinds that end with them, and
@@ -54,7 +58,8 @@ func (s *Server) grantKinds() []grantKind {
 		{name: "login_link", read: account.PeopleRead, write: people, lapses: true, each: s.eachLogin(s.Accounts.EachLoginLink),
 			end: func(_ context.Context, all []grant) error { return s.Accounts.EndLoginLinks(grantIDs[string](all)) }},
 		{name: "upload_link", read: videos, write: videos, lapses: true, each: s.eachUploadLink, end: s.endUploadLinks},
-		{name: "claim_link", read: videos, write: videos, lapses: true, each: s.eachClaimLink, end: s.endClaimLinks},
+		// They belong to their orders, so they end only when somebody revokes them.
+		{name: "claim_link", read: videos, write: videos, each: s.eachClaimLink, end: s.endClaimLinks},
 		{name: "stream_key", read: videos, write: videos, lapses: true, each: s.eachStreamKey,
 			end: oneByOne(func(ctx context.Context, g grant) error { return s.Shows.RevokeKey(ctx, g.Video) })},
 		// The accounts end lapsed invitations and recovery links themselves.
@@ -64,9 +69,11 @@ func (s *Server) grantKinds() []grantKind {
 				return s.Accounts.EndRecovered(ctx, account.CallerOf(ctx), g.ID)
 			})},
 		{name: "invitation", read: account.PeopleRead, write: people, each: s.eachEntry(account.Invitation), end: s.endEntries(account.Invitation)},
-		{name: "webhook", read: account.PeopleRead, write: people, each: s.eachWebhook,
+		{name: "webhook", read: account.PeopleRead, write: people, each: s.eachWebhook, adopt: s.adoptWebhook,
 			end: oneByOne(func(_ context.Context, g grant) error { return s.Webhooks.Delete(g.ID) })},
-		{name: "key", read: account.PeopleRead, write: people, each: s.eachEntry(account.Key), end: s.endEntries(account.Key)},
+		{name: "alert_address", read: account.Owners, write: account.Owners, each: s.eachAlertAddress, adopt: s.adoptAlertAddress,
+			end: oneByOne(func(_ context.Context, g grant) error { return s.Monitor.Remove(g.ID) })},
+		{name: "key", read: account.PeopleRead, write: people, each: s.eachEntry(account.Key), end: s.endEntries(account.Key), adopt: s.adoptKey},
 		s.moneyKind(moneygrant.StripeAccount, people),
 		s.moneyKind(moneygrant.Royalty, videos),
 		s.moneyKind(moneygrant.Sale, videos),
@@ -114,7 +121,11 @@ func oneByOne(end func(context.Context, grant) error) func(context.Context, []gr
 func (s *Server) eachEntry(kind account.Kind) func(context.Context, func(grant)) error {
 	return func(_ context.Context, fn func(grant)) error {
 		for _, e := range s.Accounts.List(kind) {
-			fn(grant{ID: e.ID, Name: e.Name, CreatedBy: e.By, CreatedAt: e.CreatedAt, ExpiresAt: e.ExpiresAt, Site: e.Site, Restricted: s.Accounts.Restricted(e)})
+			g := grant{ID: e.ID, Name: e.Name, CreatedBy: e.By, CreatedAt: e.CreatedAt, ExpiresAt: e.ExpiresAt, Site: e.Site}
+			if kind == account.Key {
+				_, g.Suspended = s.Accounts.Rights(e)
+			}
+			fn(g)
 		}
 		return nil
 	}
@@ -168,9 +179,60 @@ func (s *Server) endUploadLinks(ctx context.Context, all []grant) error {
 
 func (s *Server) eachWebhook(_ context.Context, fn func(grant)) error {
 	for _, h := range s.Webhooks.List() {
-		fn(grant{ID: h.ID, Name: h.URL, CreatedBy: h.CreatedBy, CreatedAt: h.CreatedAt, ExpiresAt: h.ExpiresAt})
+		fn(grant{ID: h.ID, Name: h.URL, CreatedBy: h.CreatedBy, CreatedAt: h.CreatedAt, ExpiresAt: h.ExpiresAt, Suspended: h.Suspended})
 	}
 	return nil
+}
+
+func (s *Server) eachAlertAddress(_ context.Context, fn func(grant)) error {
+	for _, a := range s.Monitor.Subscriptions() {
+		fn(grant{ID: a.Address, CreatedBy: a.By, Suspended: a.Suspended})
+	}
+	return nil
+}
+
+// adoption is the answer for an adopted grant.
+type adoption struct {
+	ID     string `json:"id"`
+	Secret string `json:"secret,omitempty"`
+}
+
+// adoptGrant answers POST /v1/grants/{kind}/{grant}:adopt.
+func (s *Server) adoptGrant(w http.ResponseWriter, r *http.Request) error {
+	k, err := s.kindNamed(r.PathValue("kind"))
+	if err != nil {
+		return err
+	}
+	if k.adopt == nil {
+		return fault.At("origin/api.adoptGrant", fault.Invalid, "kind", "only a key, webhook or alert_address can be adopted")
+	}
+
+	g, err := s.grantToChange(r, k)
+	if err != nil {
+		return err
+	}
+	adopted, err := k.adopt(r.Context(), g)
+	if err != nil {
+		return err
+	}
+
+	rest.NoteDetail(r, map[string]string{"kind": k.name, "grant": g.ID, "created_by": g.CreatedBy, "adopted_as": adopted.ID})
+	return rest.Send(w, http.StatusOK, adopted)
+}
+
+func (s *Server) adoptKey(ctx context.Context, g grant) (adoption, error) {
+	defer s.endLapsedNow(ctx)
+	e, secret, err := s.Accounts.AdoptKey(ctx, account.CallerOf(ctx), g.ID)
+	return adoption{e.ID, secret}, err
+}
+
+func (s *Server) adoptWebhook(ctx context.Context, g grant) (adoption, error) {
+	h, secret, err := s.Webhooks.Adopt(g.ID, webhook.Author{Actor: account.CallerOf(ctx).Actor()})
+	return adoption{h.ID, secret}, err
+}
+
+func (s *Server) adoptAlertAddress(ctx context.Context, g grant) (adoption, error) {
+	return adoption{ID: g.ID}, s.Monitor.Adopt(g.ID, account.CallerOf(ctx).Actor())
 }
 
 func (s *Server) eachPreview(_ context.Context, fn func(grant)) error {
@@ -242,8 +304,7 @@ func (s *Server) eachClaimLink(_ context.Context, fn func(grant)) error {
 		}
 		for _, o := range orders {
 			if o.State == passes.OrderOpen {
-				g := grant{ID: c.Contract.String() + "-" + o.Token, Name: c.Name, CreatedAt: o.CreatedAt}
-				fn(g.backedBy(o.Maker, account.ToUse(account.VideosWrite)))
+				fn(grant{ID: c.Contract.String() + "-" + o.Token, Name: c.Name, CreatedBy: o.Maker.By, CreatedAt: o.CreatedAt})
 			}
 		}
 	}

@@ -53,7 +53,7 @@ type made struct {
 	ExpiresAt                      time.Time `json:"expires_at"`
 	CreatorName                    string    `json:"creator_name"`
 	CreatorStatus                  string    `json:"creator_status"`
-	Restricted                     bool
+	Suspended                      bool
 }
 
 func (m made) bearer() []string { return []string{"Authorization", "Bearer " + m.Secret} }
@@ -157,25 +157,22 @@ func TestRemovalEndsWhatIsUnusedAndListsWhatGoesOn(t *testing.T) {
 		t.Errorf("node code %s, viewer session closed %v, preview closed %v, %v", state, session, previewClosed, err)
 	}
 
-	key, hook := all["key"].bearer(), "/v1/webhooks/"+all["webhook"].ID
-	w.by(key, 201, "POST", "/v1/upload_links", `{"title":"Everyday work"}`)
-	w.by(key, 200, "PATCH", hook, `{"description":"Everyday work"}`)
-	for _, c := range [][3]string{{"POST", "/v1/invitations", `{"name":"Ada","role":"analyst"}`}, {"POST", "/v1/keys", fullKey("")},
-		{"POST", "/v1/node_invitations", `{"roles":["edge"]}`}, {"POST", "/v1/webhooks", hookBody}, {"POST", hook + ":rotateSecret", ""},
-		{"PATCH", hook, `{"url":"https://127.0.0.1:1/other"}`}, {"PATCH", hook, `{"types":[]}`}} {
-		w.by(key, 403, c[0], c[1], c[2])
+	key := all["key"].bearer()
+	for _, call := range [][2]string{{"GET", "/v1/customers:export"}, {"DELETE", "/v1/videos/film"}, {"GET", "/v1/whoami"}} {
+		w.by(key, 401, call[0], call[1], "")
 	}
-	if keys := w.grants("kind=key"); len(keys) != 1 || !keys[0].Restricted {
-		t.Errorf("keys %+v", keys)
+	for _, g := range w.grants("created_by=" + actor) {
+		if !g.Suspended {
+			t.Errorf("not suspended: %+v", g)
+		}
 	}
 
 	var revoked struct{ Ended []made }
 	w.want(200, &revoked, "POST", "/v1/grants:revoke", `{"created_by":"`+actor+`"}`)
-	if len(revoked.Ended) != 3 {
-		t.Errorf("ended %+v, want the key, its link and the webhook", revoked.Ended)
+	if len(revoked.Ended) != 2 {
+		t.Errorf("ended %+v, want the key and the webhook", revoked.Ended)
 	}
 	w.wantKinds(actor, "")
-	w.by(key, 401, "GET", "/v1/whoami", "")
 }
 
 func TestDemotionEndsWhatTheNewRoleCouldNotMake(t *testing.T) {

@@ -22,15 +22,19 @@ type key struct {
 	CreatedBy  string     `json:"created_by"`
 	ExpiresAt  *time.Time `json:"expires_at"`   // null for never
 	LastUsedAt *time.Time `json:"last_used_at"` // null for never
-	Restricted bool       `json:"restricted,omitempty"`
+	Suspended  bool       `json:"suspended,omitempty"`
 }
 
 func (s *Server) presentKey(e account.Entry) key {
-	return key{ID: e.ID, Name: e.Name, Scopes: e.Scopes, Test: e.Test, Site: e.Site, CreatedAt: e.CreatedAt, CreatedBy: e.By,
-		ExpiresAt: orNull(e.ExpiresAt), LastUsedAt: orNull(e.LastUsed()), Restricted: s.Accounts.Restricted(e)}
+	scopes, isSuspended := s.Accounts.Rights(e)
+	if isSuspended {
+		scopes = e.Scopes // what an adoption restores
+	}
+	return key{ID: e.ID, Name: e.Name, Scopes: scopes, Test: e.Test, Site: e.Site, CreatedAt: e.CreatedAt, CreatedBy: e.By,
+		ExpiresAt: orNull(e.ExpiresAt), LastUsedAt: orNull(e.LastUsed()), Suspended: isSuspended}
 }
 
-// keys answers GET /v1/keys with the keys that work.
+// keys answers GET /v1/keys with the keys that work or are suspended.
 func (s *Server) keys(w http.ResponseWriter, r *http.Request) error {
 	return listEntries(w, r, "keys", s.Accounts.List(account.Key), s.presentKey)
 }

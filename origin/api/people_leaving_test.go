@@ -49,10 +49,11 @@ func TestGrantsShowThatTheirCreatorHasLeft(t *testing.T) {
 	for _, g := range w.grants("created_by=member:" + id) {
 		got = append(got, g.Kind+" "+g.CreatorName+" "+g.CreatorStatus)
 	}
-	if want := "key Ada ended, preview full restricted, webhook Ada ended"; strings.Join(got, ", ") != want {
+	if want := "key Ada ended, webhook Ada ended"; strings.Join(got, ", ") != want {
 		t.Errorf("%q, want %s", got, want)
 	}
 	_, editor := w.key(`{"name":"cms","scopes":["videos:write"]}`)
+	w.by(editor, 201, "POST", "/v1/videos/film/previews", `{}`)
 	if a := w.as(editor, "GET", "/v1/grants", ""); !strings.Contains(string(a.Bytes), "preview") || strings.Contains(string(a.Bytes), "creator_") {
 		t.Errorf("without people:read: %s", a.Bytes)
 	}
@@ -66,6 +67,51 @@ func TestRotationCanExpireThePreviousSecrets(t *testing.T) {
 		a := w.want(200, nil, "POST", "/v1/webhooks/"+hook.ID+":rotateSecret", body)
 		if strings.Contains(string(a.Bytes), "previous_secret_expires_at") != (body == "") {
 			t.Errorf("with %q: %s", body, a.Bytes)
+		}
+	}
+}
+
+func TestOwnerAdoptsWhatAMemberLeftBehind(t *testing.T) {
+	w, _, id, cookie := withOwners(t)
+	key := w.by(cookie, 201, "POST", "/v1/keys", fullKey(""))
+	hook := w.by(key.bearer(), 201, "POST", "/v1/webhooks", hookBody)
+	w.want(204, nil, "DELETE", "/v1/members/"+id, "")
+	w.wantProblem(200, `"suspended":true`, "GET", "/v1/keys", "")
+	w.wantProblem(200, "suspended", "POST", "/v1/webhooks/"+hook.ID+":test", "")
+
+	_, program := w.key(fullKey(""))
+	w.by(program, 403, "POST", "/v1/grants/key/"+key.ID+":adopt", "")
+	owner := w.signIn(bob, "")
+	w.by(owner, 400, "POST", "/v1/grants/preview/none:adopt", "")
+
+	adopted := w.by(owner, 200, "POST", "/v1/grants/key/"+key.ID+":adopt", "")
+	w.by(adopted.bearer(), 200, "GET", "/v1/members", "")
+	w.by(key.bearer(), 401, "GET", "/v1/members", "")
+	w.wantKinds("member:"+id, "webhook")
+
+	if got := w.by(owner, 200, "POST", "/v1/grants/webhook/"+hook.ID+":adopt", ""); got.Secret == "" || got.Secret == hook.Secret {
+		t.Errorf("the webhook's secret is %q", got.Secret)
+	}
+	if got := w.by(owner, 200, "GET", "/v1/webhooks/"+hook.ID, ""); got.Suspended {
+		t.Errorf("%+v", got)
+	}
+	w.wantKinds("member:"+id, "")
+}
+
+func TestWebhookOutlastsItsKeyAndFollowsTheRoleOfItsMember(t *testing.T) {
+	w, _, id, cookie := withOwners(t)
+	key := w.by(cookie, 201, "POST", "/v1/keys", fullKey(""))
+	ofViewers := w.by(key.bearer(), 201, "POST", "/v1/webhooks", hookBody)
+	ofVideos := w.by(key.bearer(), 201, "POST", "/v1/webhooks", `{"url":"https://127.0.0.1:1/hook","types":["video.ready"]}`)
+	w.want(204, nil, "DELETE", "/v1/keys/"+key.ID, "")
+
+	for _, role := range []string{"analyst", "operator", "owner"} {
+		w.want(200, nil, "PATCH", "/v1/members/"+id, `{"role":"`+role+`"}`)
+		for hook, want := range map[string]bool{ofViewers.ID: role == "operator", ofVideos.ID: false} {
+			var got made
+			if w.want(200, &got, "GET", "/v1/webhooks/"+hook, ""); got.Suspended != want {
+				t.Errorf("%s: %+v", role, got)
+			}
 		}
 	}
 }

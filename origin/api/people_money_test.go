@@ -159,7 +159,7 @@ func TestARevokedStripeAccountTakesNoCheckoutUntilAnOwnerConfirmsIt(t *testing.T
 	w.want(404, nil, "POST", account.path()+":confirm", "")
 }
 
-func TestARestrictedKeyDirectsNoMoney(t *testing.T) {
+func TestKeyOfARemovedMemberDirectsNoMoney(t *testing.T) {
 	w, _, id, cookie := withOwners(t)
 	w.lesson("knots")
 	w.connect(liveKey)
@@ -189,14 +189,11 @@ func TestARestrictedKeyDirectsNoMoney(t *testing.T) {
 		{"PUT", "/v1/videos/knots/offer", linkBody},
 		{"PUT", "/v1/videos/knots/offer", foreignSale},
 	} {
-		if a := w.as(key, call[0], call[1], call[2]); a.StatusCode != 403 || !bytes.Contains(a.Bytes, []byte("where money goes")) {
+		if a := w.as(key, call[0], call[1], call[2]); a.StatusCode != 401 || !bytes.Contains(a.Bytes, []byte("suspended")) {
 			t.Errorf("%s %s: %s %s", call[0], call[1], a.Status, a.Bytes)
 		}
 	}
 
-	// Its everyday work goes on.
-	w.by(key, 202, "POST", clonedPath+":setProfile", `{"description":"Sails","owner":"`+bob+`"}`)
-	w.by(key, 200, "PATCH", clonedPath+"/offer", linkBody)
 	if after := w.wantMoney("", "offer_link", "royalty", "stripe_account"); !slices.Equal(before, after) {
 		t.Errorf("%+v, want %+v", after, before)
 	}

@@ -192,6 +192,7 @@ func (s *Server) accountRoutes() []rest.Route {
 		{Pattern: "GET /v1/grants", Scope: account.SignedIn, Handle: s.grants},
 		{Pattern: "DELETE /v1/grants/{kind}/{grant}", Scope: account.SignedIn, Handle: s.endGrant, Action: "grant.end"},
 		{Pattern: "POST /v1/grants/{kind}/{grant}:confirm", Scope: account.PeopleWrite, Handle: s.confirmGrant, Action: "grant.confirm"},
+		{Pattern: "POST /v1/grants/{kind}/{grant}:adopt", Scope: account.Owners, Handle: s.adoptGrant, Action: "grant.adopt", Secret: true},
 		{Pattern: "POST /v1/grants:revoke", Scope: account.PeopleWrite, Handle: s.revokeGrants, Action: "grant.revoke"},
 		// people_keys.go
 		{Pattern: "GET /v1/keys", Scope: account.PeopleRead, Handle: s.keys},

@@ -240,6 +240,8 @@ var sameCalls = []struct{ rpc, route, body, message string }{
 	{"PeopleService.CreateLoginLink", "POST /v1/login_links", `{}`, `{}`},
 	{"GrantService.ListGrants", "GET /v1/grants?created_by=admin&kind=login_link", ``, `{"created_by":"admin","kind":"login_link"}`},
 	{"GrantService.EndGrant", "DELETE /v1/grants/login_link/{CreateLoginLink.id}", ``, `{"kind":"login_link","grant":"{CreateLoginLink.id}"}`},
+	{"GrantService.AdoptGrant", "POST /v1/grants/key/none:adopt", ``, `{"kind":"key","grant":"none"}`},
+	{"ClaimLinkService.ReissueClaimLinks", "POST /v1/claim_links:reissue", `{"created_by":"key:none"}`, `{"created_by":"key:none"}`},
 	{"GrantService.ConfirmGrant", "POST /v1/grants/sale/none:confirm", ``, `{"kind":"sale","grant":"none"}`},
 	{"GrantService.RevokeGrants", "POST /v1/grants:revoke", `{"created_by":"key:none"}`, `{"created_by":"key:none"}`},
 	{"KeyService.ListKeys", "GET /v1/keys", ``, `{}`},

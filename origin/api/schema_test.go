@@ -159,6 +159,7 @@ func TestEveryCallAnswersAsItsSchemaSays(t *testing.T) {
 		w.want(200, &log, "GET", "/v1/webhooks/"+hook.ID+"/deliveries", "")
 	}
 	call("WebhookService.ResendDelivery", "/v1/webhooks/"+hook.ID+"/deliveries/"+log.Deliveries[0].ID+":resend", "")
+	call("GrantService.AdoptGrant", "/v1/grants/webhook/"+hook.ID+":adopt", "")
 
 	car, size := w.filmOf(1000)
 	raw, err := os.ReadFile(car)

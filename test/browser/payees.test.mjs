@@ -33,7 +33,7 @@ test('the owner keeps one sale, revokes the rest, and confirms the Stripe accoun
   await studio.signIn();
   await studio.goTo('People');
   await choose(page.locator('.entry', { has: studio.heading('Agency') }), 'Revoke');
-  const remaining = page.getByRole('status').filter({ hasText: 'Created by Agency and still working' });
+  const remaining = page.getByRole('status').filter({ hasText: 'Created by Agency' });
   await remaining.getByText('Join <b>now').waitFor();
   assert.equal(await remaining.locator('.entry').count(), 5);
   await studio.review('payees-remaining', remaining);

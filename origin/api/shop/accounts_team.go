@@ -87,7 +87,7 @@ func (s *Handlers) deliver(contract model.Address, orders []passes.Order) ([]pas
 		a, err := s.Logins.AccountOf(email)
 		return a.Recipient(), err
 	}
-	return s.Passes.Accounts.Deliver(contract, orders, accountOf, s.backsLink)
+	return s.Passes.Accounts.Deliver(contract, orders, accountOf)
 }
 
 // deliverListed is deliver for an import, whose entries without an address keep their links. made is nil in a dry run.

@@ -10,7 +10,6 @@ import (
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/cards"
-	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
 func (s *Handlers) sellsByCard() error {
@@ -41,7 +40,6 @@ func (s *Handlers) startCheckout(w http.ResponseWriter, r *http.Request, in chec
 	n.Alternative = in.Alternative
 	n.IsAnother = in.Another
 	n.Language = languageOf(r)
-	n.IsBacked = func(link passes.Order) bool { return s.backsLink(link.Maker) }
 	if len(in.Video) <= rest.MaxID { // it only decides which video is listed first
 		n.Video = model.VideoID(in.Video)
 	}

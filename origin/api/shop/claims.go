@@ -63,10 +63,6 @@ func newClaimBody(c passes.Collection, o passes.Order) claimBody {
 		InAccount: o.InAccount && o.State != passes.OrderOpen, pass: model.TokenRef{Chain: c.Chain, Contract: c.Contract, ID: o.Token}}
 }
 
-func (s *Handlers) backsLink(m account.Maker) bool {
-	return s.Accounts.Valid(m, account.ToUse(account.VideosWrite))
-}
-
 func (s *Handlers) hasLinks() error {
 	if s.Passes == nil {
 		return fault.New("origin/api/shop.hasLinks", fault.NotFound, "this origin has no claim links")
@@ -102,7 +98,7 @@ func (s *Handlers) claim(w http.ResponseWriter, r *http.Request, in claimRequest
 	}
 
 	to.Language = languageOf(r)
-	if err := s.Passes.Claims.Claim(in.Secret, to, s.backsLink); err != nil {
+	if err := s.Passes.Claims.Claim(in.Secret, to, func(account.Maker) bool { return true }); err != nil {
 		return err
 	}
 	return s.sendClaim(w, r, in.linkRequest)
@@ -217,8 +213,6 @@ func (s *Handlers) sendClaim(w http.ResponseWriter, r *http.Request, in linkRequ
 	switch {
 	case o.IsCancelled():
 		out.State = passes.OrderCancelled
-	case o.State == passes.OrderOpen && !s.backsLink(o.Maker):
-		out.State = passes.OrderEnded
 	case o.State == passes.OrderOpen:
 		out.Replaces, out.Earlier = !o.Wallet.IsZero(), o.EarlierPasskey
 	case !o.Wallet.IsZero():

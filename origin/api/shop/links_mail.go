@@ -4,12 +4,15 @@ import (
 	"cmp"
 	"net/http"
 	"slices"
+	"strconv"
 	"strings"
+	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/textfile"
 	"github.com/streamgate/streamgate/internal/walletlist"
+	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/mail/relay"
 	"github.com/streamgate/streamgate/origin/shop/passes"
@@ -118,6 +121,65 @@ func (s *Handlers) mailListed(out *importAnswer, matches []passes.Match, made []
 	}
 	_, err := s.Mail.SendList(orders)
 	return err
+}
+
+// reissueClaimLinks answers POST /v1/claim_links:reissue {created_by}. It gives new links to the orders whose links were
+// revoked after a theft, and sends them to their buyers.
+func (s *Handlers) reissueClaimLinks(w http.ResponseWriter, r *http.Request) error {
+	var in struct {
+		CreatedBy string `json:"created_by"`
+	}
+	if err := rest.ReadJSON(w, r, &in); err != nil {
+		return err
+	}
+	if in.CreatedBy == "" {
+		return fault.At("origin/api/shop.reissueClaimLinks", fault.Invalid, "/created_by", "missing, want member:ID, key:ID or admin")
+	}
+	if err := s.hasLinks(); err != nil {
+		return err
+	}
+
+	makers := s.Accounts.Through(in.CreatedBy)
+	links, emails := 0, 0
+	for _, c := range s.Passes.Collections.List() {
+		made, err := s.reissue(c.Contract, makers, account.CallerOf(r.Context()).Maker())
+		if err != nil {
+			return err
+		}
+		links += len(made)
+
+		made = slices.DeleteFunc(made, func(o passes.Order) bool { return o.Withheld || s.checkRecipient(o.Email) != nil })
+		if len(made) == 0 {
+			continue
+		}
+		if _, err := s.Mail.SendLinks(made, false); err != nil {
+			return err
+		}
+		emails += len(made)
+	}
+
+	rest.NoteDetail(r, map[string]string{"created_by": in.CreatedBy, "links": strconv.Itoa(links)})
+	return rest.Send(w, http.StatusOK, map[string]int{"links": links, "emails": emails})
+}
+
+// reissue returns the orders of some makers whose links were revoked, with new links.
+func (s *Handlers) reissue(contract model.Address, makers map[string]bool, by account.Maker) ([]passes.Order, error) {
+	all, err := s.Passes.Orders.Of(contract)
+	if err != nil {
+		return nil, err
+	}
+
+	var revoked []passes.NewOrder
+	for _, o := range all {
+		isPaid := o.PaidUntil.IsZero() || o.PaidUntil.After(time.Now()) // a new link would begin another period
+		if o.State == passes.OrderEnded && makers[o.Maker.By] && isPaid && !isErased(o) {
+			revoked = append(revoked, passes.NewOrder{ID: o.ID})
+		}
+	}
+	if len(revoked) == 0 {
+		return nil, nil
+	}
+	return s.Passes.Orders.Links(contract, by, revoked...)
 }
 
 // recoveryByMail reads the member recovery of a request.

@@ -10,7 +10,6 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/internal/model/gate"
-	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
@@ -139,14 +138,4 @@ func (s *Handlers) whoPays() error {
 // notePass sets the detail of the audit line. It must name no person, wallet or order.
 func notePass(r *http.Request, contract model.Address, name, value string) {
 	rest.NoteDetail(r, map[string]string{"contract": contract.String(), name: value})
-}
-
-// unrestricted refuses restricted keys.
-func (s *Handlers) unrestricted(next rest.Handler) rest.Handler {
-	return func(w http.ResponseWriter, r *http.Request) error {
-		if err := s.Money.Allow(account.CallerOf(r.Context())); err != nil {
-			return err
-		}
-		return next(w, r)
-	}
 }

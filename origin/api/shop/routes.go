@@ -72,7 +72,7 @@ func (s *Handlers) AccountRoutes() []rest.Route {
 		// Editors and operators both need it, and it names nobody.
 		{Pattern: "GET /v1/payments", Scope: account.VideosRead, Handle: s.getPayments},
 		// passes_adopt.go. Another site may share the paying key, so only owners decide.
-		{Pattern: "POST /v1/passes:adopt", Scope: account.PeopleWrite, Handle: s.unrestricted(s.adoptPasses), Action: "passes.adopt"},
+		{Pattern: "POST /v1/passes:adopt", Scope: account.PeopleWrite, Handle: s.adoptPasses, Action: "passes.adopt"},
 		// passes_profile.go
 		{Pattern: "POST /v1/passes/{contract}:setProfile", Scope: account.VideosWrite, Handle: s.ownPass(withBody(s.setPassProfile)),
 			Action: "passes.setProfile"},
@@ -83,7 +83,7 @@ func (s *Handlers) AccountRoutes() []rest.Route {
 			Action: "customers.export", Secret: true},
 		// passes_holders.go
 		{Pattern: "GET /v1/passes/{contract}/holders", Scope: account.SessionsRead, Handle: with(s.passOf, s.passHolders)},
-		{Pattern: "POST /v1/passes/{contract}:renew", Scope: account.VideosWrite, Handle: s.ownPass(withBody(s.renewPass)),
+		{Pattern: "POST /v1/passes/{contract}:renew", Scope: account.OrdersWrite, Handle: s.ownPass(withBody(s.renewPass)),
 			Action: "passes.renew"},
 		{Pattern: "POST /v1/passes/{contract}:takeBack", Scope: account.VideosWrite, Handle: s.ownPass(withBody(s.takeBackPass)),
 			Action: "passes.takeBack"},
@@ -98,19 +98,20 @@ func (s *Handlers) AccountRoutes() []rest.Route {
 			Action: "wallets.setNames"},
 		// links.go. The answers name people, so they are not stored; an order's id makes a retry safe.
 		{Pattern: "GET /v1/passes/{contract}/claim_links", Scope: account.SessionsRead, Handle: s.ownPass(s.listClaimLinks)},
-		{Pattern: "POST /v1/passes/{contract}/claim_links", Scope: account.VideosWrite, Handle: s.ownPass(withBody(s.makeClaimLink)),
+		{Pattern: "POST /v1/passes/{contract}/claim_links", Scope: account.OrdersWrite, Handle: s.ownPass(withBody(s.makeClaimLink)),
 			Action: "claimLink.create", Secret: true},
-		{Pattern: "POST /v1/passes/{contract}/claim_links:import", Scope: account.VideosWrite, Handle: s.ownPass(s.importClaimLinks),
+		{Pattern: "POST /v1/passes/{contract}/claim_links:import", Scope: account.OrdersWrite, Handle: s.ownPass(s.importClaimLinks),
 			Action: "claimLink.import", Secret: true},
-		{Pattern: "POST /v1/passes/{contract}/claim_links:cancel", Scope: account.VideosWrite, Handle: s.ownPass(withBody(s.cancelClaimLink)),
+		{Pattern: "POST /v1/passes/{contract}/claim_links:cancel", Scope: account.OrdersWrite, Handle: s.ownPass(withBody(s.cancelClaimLink)),
 			Action: "claimLink.cancel", Secret: true},
-		{Pattern: "POST /v1/passes/{contract}/claim_links:replace", Scope: account.VideosWrite,
+		{Pattern: "POST /v1/passes/{contract}/claim_links:replace", Scope: account.OrdersWrite,
 			Handle: s.ownPass(withBody(s.replaceClaimLink)), Action: "claimLink.replace", Secret: true},
 		{Pattern: "POST /v1/passes/{contract}/claim_links:erase", Scope: account.PeopleWrite, Handle: s.ownPass(withBody(s.eraseClaimLink)),
 			Action: "claimLink.erase"},
 		// links_mail.go
-		{Pattern: "POST /v1/passes/{contract}/claim_links:mail", Scope: account.VideosWrite, Handle: s.ownPass(withBody(s.mailClaimLink)),
+		{Pattern: "POST /v1/passes/{contract}/claim_links:mail", Scope: account.OrdersWrite, Handle: s.ownPass(withBody(s.mailClaimLink)),
 			Action: "claimLink.mail", Secret: true},
+		{Pattern: "POST /v1/claim_links:reissue", Scope: account.PeopleWrite, Handle: s.reissueClaimLinks, Action: "claimLink.reissue"},
 		{Pattern: "POST /v1/passes/{contract}:setRecovery", Scope: account.VideosWrite, Handle: s.ownPass(withBody(s.setRecovery)),
 			Action: "passes.setRecovery"},
 		// accounts_team.go
@@ -134,10 +135,10 @@ func (s *Handlers) AccountRoutes() []rest.Route {
 		// cards.go. The key decides who gets the money, so only owners change it.
 		{Pattern: "GET /v1/cards", Scope: account.VideosRead, Handle: s.getCards},
 		{Pattern: "PUT /v1/cards", Scope: account.PeopleWrite, Handle: s.connectCards, Action: "cards.connect", Secret: true},
-		{Pattern: "PATCH /v1/cards", Scope: account.PeopleWrite, Handle: s.unrestricted(s.setCardOptions), Action: "cards.setOptions"},
-		{Pattern: "DELETE /v1/cards", Scope: account.PeopleWrite, Handle: s.unrestricted(s.disconnectCards), Action: "cards.disconnect"},
+		{Pattern: "PATCH /v1/cards", Scope: account.PeopleWrite, Handle: s.setCardOptions, Action: "cards.setOptions"},
+		{Pattern: "DELETE /v1/cards", Scope: account.PeopleWrite, Handle: s.disconnectCards, Action: "cards.disconnect"},
 		{Pattern: "GET /v1/card_orders", Scope: account.SessionsRead, Handle: s.listCardOrders},
-		{Pattern: "POST /v1/card_orders/{order}:refund", Scope: account.PeopleWrite, Handle: s.unrestricted(s.changeCardOrder((*cards.Service).Refund)),
+		{Pattern: "POST /v1/card_orders/{order}:refund", Scope: account.PeopleWrite, Handle: s.changeCardOrder((*cards.Service).Refund),
 			Action: "cardOrder.refund"},
 		{Pattern: "POST /v1/card_orders/{order}:settle", Scope: account.VideosWrite, Handle: s.changeCardOrder((*cards.Service).Settle),
 			Action: "cardOrder.settle"},
@@ -153,13 +154,13 @@ func (s *Handlers) AccountRoutes() []rest.Route {
 			Action: "passes.stopRenewals"},
 		// cards_sales.go
 		{Pattern: "GET /v1/passes/{contract}/card_sales", Scope: account.VideosRead, Handle: s.ownCollection(s.listCardSales)},
-		{Pattern: "POST /v1/passes/{contract}/card_sales", Scope: account.VideosWrite, Handle: s.unrestricted(s.ownCollection(withBody(s.sellByCard))),
+		{Pattern: "POST /v1/passes/{contract}/card_sales", Scope: account.VideosWrite, Handle: s.ownCollection(withBody(s.sellByCard)),
 			Action: "cardSale.create"},
 		{Pattern: "POST /v1/passes/{contract}/card_sales/{sale}:end", Scope: account.VideosWrite, Handle: s.ownCollection(s.endCardSale),
 			Action: "cardSale.end"},
 
 		// sales_prepare.go
-		{Pattern: "POST /v1/sales:prepare", Scope: account.VideosWrite, Handle: s.unrestricted(s.prepareSale)},
+		{Pattern: "POST /v1/sales:prepare", Scope: account.VideosWrite, Handle: s.prepareSale},
 		{Pattern: "GET /v1/sales/{contract}", Scope: account.VideosRead, Handle: with(contractOf, s.sale)},
 
 		// offers.go

@@ -64,7 +64,7 @@ func (s Handlers) putAlerts(w http.ResponseWriter, r *http.Request) error {
 		return fault.At("origin/api/status.putAlerts", fault.Invalid, "/addresses", "missing: send [] to turn alerts off")
 	}
 
-	out, err := s.Monitor.SetRecipients(in.Addresses)
+	out, err := s.Monitor.SetRecipients(in.Addresses, account.CallerOf(r.Context()).Actor())
 	if err != nil {
 		return err
 	}

@@ -57,6 +57,7 @@ func simulate(t *testing.T, test func(*site)) {
 func (s *site) start() {
 	var err error
 	s.monitor, err = alert.Open(alert.Config{Source: s, Rows: s, Tell: s.tell, Mailer: outbox{s}, Address: relay.Address,
+		MayRead:  func(string) bool { return true },
 		SiteName: func() string { return "Films" }, PublicURL: "https://studio.example.org", Log: zap.NewNop()})
 	if err != nil {
 		s.t.Fatal(err)
@@ -92,7 +93,7 @@ func (s *site) stay(state check.State, d time.Duration) {
 }
 
 func (s *site) alert(addresses ...string) {
-	if _, err := s.monitor.SetRecipients(addresses); err != nil {
+	if _, err := s.monitor.SetRecipients(addresses, "admin"); err != nil {
 		s.t.Fatal(err)
 	}
 }
@@ -277,7 +278,7 @@ func TestAddressesAreTidiedOrRefused(t *testing.T) {
 
 		for _, bad := range [][]string{{"owner"}, {""}, {"ida@gmail"}, {owner + "\r\nBcc: " + operator},
 			{strings.Repeat("a", 250) + "@example.org"}, slices.Repeat([]string{owner}, 11)} {
-			if _, err := s.monitor.SetRecipients(bad); fault.KindOf(err) != fault.Invalid {
+			if _, err := s.monitor.SetRecipients(bad, "admin"); fault.KindOf(err) != fault.Invalid {
 				t.Errorf("%q: %v", bad, err)
 			}
 		}

@@ -62,6 +62,8 @@ type Config struct {
 	Rows   Rows
 	Tell   func(context.Context, ...model.Event) error // ignores an event whose key it has seen
 	Mailer Mailer                                      // nil if the origin sends no email
+	// MayRead reports whether the actor who entered an address may still read the details of checks.
+	MayRead func(actor string) bool
 	// Address returns an email address as it is sent to, or fails with Invalid.
 	Address   func(string) (string, error)
 	SiteName  func() string
@@ -98,7 +100,7 @@ var stateKey = []byte("state")
 // Open reads the recipients and the open incidents. The caller must run the Monitor.
 func Open(cfg Config) (*Monitor, error) {
 	const op = "origin/events/alert.Open"
-	if cfg.Source == nil || cfg.Rows == nil || cfg.Tell == nil || cfg.Address == nil || cfg.SiteName == nil || cfg.Log == nil {
+	if cfg.Source == nil || cfg.Rows == nil || cfg.Tell == nil || cfg.MayRead == nil || cfg.Address == nil || cfg.SiteName == nil || cfg.Log == nil {
 		return nil, fault.New(op, fault.Invalid, "a field of Config is missing")
 	}
 

@@ -38,6 +38,63 @@ type Mailer interface {
 type recipient struct {
 	Address   string `json:"address"`
 	LastEmail string `json:"last_email,omitempty"` // its id
+	By        string `json:"created_by,omitempty"` // who entered it, as in the audit log; empty if that is unknown
+}
+
+// Subscription is an address on the list. It gets no alerts while it is suspended.
+type Subscription struct {
+	Address, By string
+	Suspended   bool
+}
+
+// Subscriptions returns all addresses, including the suspended ones.
+func (m *Monitor) Subscriptions() (all []Subscription) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+
+	for _, r := range m.state.Recipients {
+		all = append(all, Subscription{Address: r.Address, By: r.By, Suspended: !m.cfg.MayRead(r.By)})
+	}
+	return all
+}
+
+// Adopt makes an actor answer for an address.
+func (m *Monitor) Adopt(address, by string) error {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+
+	next := slices.Clone(m.state.Recipients)
+	for i := range next {
+		if next[i].Address == address {
+			next[i].By = by
+		}
+	}
+	return m.replaceRecipients(next)
+}
+
+// Remove takes an address off the list.
+func (m *Monitor) Remove(address string) error {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.replaceRecipients(slices.DeleteFunc(slices.Clone(m.state.Recipients), func(r recipient) bool { return r.Address == address }))
+}
+
+// replaceRecipients needs m.mu.
+func (m *Monitor) replaceRecipients(next []recipient) error {
+	before := m.state.Recipients
+	m.state.Recipients = next
+	if err := m.save(); err != nil {
+		m.state.Recipients = before
+		return err
+	}
+
+	m.askedAt = time.Time{} // the next report shows them
+	return nil
+}
+
+// active returns the recipients that are not suspended. It needs m.mu.
+func (m *Monitor) active() []recipient {
+	return slices.DeleteFunc(slices.Clone(m.state.Recipients), func(r recipient) bool { return !m.cfg.MayRead(r.By) })
 }
 
 // Recipients returns who gets alerts, and what became of their last emails.
@@ -55,7 +112,7 @@ func (m *Monitor) recipients() check.Recipients {
 		return out
 	}
 
-	for _, r := range m.state.Recipients {
+	for _, r := range m.active() {
 		if email, known := m.cfg.Mailer.Status(r.LastEmail); known {
 			email.Address = r.Address
 			out.LastEmails = append(out.LastEmails, email)
@@ -66,14 +123,15 @@ func (m *Monitor) recipients() check.Recipients {
 
 func (m *Monitor) addresses() []string {
 	out := []string{}
-	for _, r := range m.state.Recipients {
+	for _, r := range m.active() {
 		out = append(out, r.Address)
 	}
 	return out
 }
 
-// SetRecipients replaces the addresses. New ones are told of the open incidents.
-func (m *Monitor) SetRecipients(addresses []string) (check.Recipients, error) {
+// SetRecipients replaces the addresses. New ones are told of the open incidents. The actor answers for those, and for
+// suspended ones that it names again.
+func (m *Monitor) SetRecipients(addresses []string, by string) (check.Recipients, error) {
 	const op = "origin/events/alert.SetRecipients"
 	if len(addresses) > maxRecipients {
 		return check.Recipients{}, fault.At(op, fault.Invalid, "/addresses", "%d addresses, limit %d", len(addresses), maxRecipients)
@@ -82,6 +140,7 @@ func (m *Monitor) SetRecipients(addresses []string) (check.Recipients, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	var next []recipient
+	active := m.active()
 	for i, typed := range addresses {
 		address, isValid := m.readAddress(typed)
 		if !isValid {
@@ -90,23 +149,18 @@ func (m *Monitor) SetRecipients(addresses []string) (check.Recipients, error) {
 		}
 
 		isSame := func(r recipient) bool { return strings.EqualFold(r.Address, address) }
-		switch known := slices.IndexFunc(m.state.Recipients, isSame); {
+		switch known := slices.IndexFunc(active, isSame); {
 		case slices.ContainsFunc(next, isSame):
 		case known >= 0:
-			next = append(next, m.state.Recipients[known])
+			next = append(next, active[known])
 		default:
-			next = append(next, recipient{Address: address})
+			next = append(next, recipient{Address: address, By: by})
 		}
 	}
 
-	before := m.state.Recipients
-	m.state.Recipients = next
-	if err := m.save(); err != nil {
-		m.state.Recipients = before
+	if err := m.replaceRecipients(next); err != nil {
 		return check.Recipients{}, err
 	}
-
-	m.askedAt = time.Time{} // the next report shows them
 	return m.recipients(), nil
 }
 
@@ -133,7 +187,7 @@ func (m *Monitor) SendTest() (check.Recipients, error) {
 	switch {
 	case !m.sendsMail():
 		return check.Recipients{}, fault.New(op, fault.Conflict, "this origin sends no email: %s", setUpMail)
-	case len(m.state.Recipients) == 0:
+	case len(m.active()) == 0:
 		return check.Recipients{}, fault.New(op, fault.Conflict, "no address gets alerts: %s", enterAddress)
 	case len(m.tests) >= maxTests:
 		return check.Recipients{}, fault.New(op, fault.TooMany, "%d test emails were sent within an hour: try again later", maxTests)

@@ -1,11 +1,13 @@
 package webhook
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"net/http"
 	"net/netip"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -15,6 +17,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/net/weburl"
 	"github.com/streamgate/streamgate/internal/storage/kv"
+	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/events/event"
 	"github.com/streamgate/streamgate/origin/media/crypt"
 )
@@ -32,11 +35,20 @@ type Events interface {
 	Changed() <-chan struct{}
 }
 
-// Config configures Hooks. DB, Events and Secrets are required.
+// Team knows who may read events; *account.Accounts implements it.
+type Team interface {
+	// Responsible returns the member who answers for a member or key; empty if there is none.
+	Responsible(actor string) string
+	// May reports whether a member has a scope now. It is true for the empty member.
+	May(member, scope string) bool
+}
+
+// Config configures Hooks. DB, Events, Secrets and Team are required.
 type Config struct {
 	DB      *kv.DB // must sync its writes
 	Events  Events
 	Secrets *crypt.Sealer
+	Team    Team
 	// Networks are private networks to which events may be sent.
 	Networks []netip.Prefix
 	Now      func() time.Time // nil for time.Now
@@ -55,6 +67,8 @@ type Webhook struct {
 	CreatedAt   time.Time         `json:"created_at"`
 	// CreatedBy is who chose its address, or renewed it. It is empty for webhooks of an early release.
 	CreatedBy string `json:"created_by,omitempty"`
+	// Suspended is true while the member behind CreatedBy may not read its events. It gets none then, and they wait.
+	Suspended bool `json:"suspended,omitempty"`
 	// ExpiresAt is when the key that made it expires. The webhook is disabled then.
 	ExpiresAt time.Time `json:"expires_at,omitzero"`
 	// PreviousSecretExpiresAt is until when requests are also signed with a replaced secret.
@@ -84,6 +98,18 @@ func (w Webhook) Extends(was Webhook) bool {
 	return w.URL != was.URL || len(was.Types) > 0 && (added || len(w.Types) == 0)
 }
 
+// Scope returns the least scope that covers the webhook's events. sessions:read covers all.
+func (w Webhook) Scope() string {
+	aboutViewers := len(w.Types) == 0 || slices.ContainsFunc(w.Types, func(t model.EventType) bool {
+		subject, _, _ := strings.Cut(string(t), ".")
+		return !slices.Contains([]string{"video", "upload", "gate"}, subject)
+	})
+	if aboutViewers {
+		return account.SessionsRead
+	}
+	return account.VideosRead
+}
+
 func (w Webhook) expired(now time.Time) bool {
 	return !w.ExpiresAt.IsZero() && !now.Before(w.ExpiresAt)
 }
@@ -94,6 +120,8 @@ func outlasts(a, b time.Time) bool { return !b.IsZero() && (a.IsZero() || a.Afte
 // record is a webhook as stored.
 type record struct {
 	Webhook
+	// Member answers for CreatedBy. It is stored because a webhook outlasts the rotation of its key, and that key's record.
+	Member   string           `json:"member,omitempty"`
 	Sealed   []byte           `json:"sealed"`                     // its keys
 	Replaced []replacedSecret `json:"replaced_secrets,omitempty"` // oldest first
 }
@@ -114,7 +142,7 @@ type Hooks struct {
 // Open opens the webhooks in cfg.DB.
 func Open(cfg Config) (*Hooks, error) {
 	const op = "origin/events/webhook.Open"
-	if cfg.DB == nil || cfg.Events == nil || cfg.Secrets == nil {
+	if cfg.DB == nil || cfg.Events == nil || cfg.Secrets == nil || cfg.Team == nil {
 		return nil, fault.New(op, fault.Invalid, "a field of Config is missing")
 	}
 	if cfg.Now == nil {
@@ -131,6 +159,7 @@ func Open(cfg Config) (*Hooks, error) {
 		if err := json.Unmarshal(value, &r); err != nil {
 			return false, fault.As(op, fault.Corrupt, err)
 		}
+		r.Member = cmp.Or(r.Member, cfg.Team.Responsible(r.CreatedBy))
 		s, err := h.newSender(r)
 		if err != nil {
 			return false, err
@@ -221,7 +250,10 @@ func (h *Hooks) apply(r *record, c Change) error {
 	}
 	switch renewed := c.Enabled != nil && r.Enabled && outlasts(c.By.ExpiresAt, was.ExpiresAt); {
 	case r.URL != was.URL || renewed:
-		r.CreatedBy, r.ExpiresAt = c.By.Actor, c.By.ExpiresAt
+		if was.Suspended { // its earlier creator knows the secret
+			return errSuspended(was.ID)
+		}
+		h.assign(r, c.By)
 	case r.Extends(was) && outlasts(was.ExpiresAt, c.By.ExpiresAt):
 		return fault.At(op, fault.Forbidden, "/types", "this key expires before the webhook, so it cannot add types: use another key, or create another webhook")
 	}
@@ -229,6 +261,19 @@ func (h *Hooks) apply(r *record, c Change) error {
 		return c.By.Allow(was, r.Webhook)
 	}
 	return nil
+}
+
+// assign makes an author the maker of a webhook.
+func (h *Hooks) assign(r *record, by Author) {
+	r.CreatedBy = by.Actor
+	r.ExpiresAt = by.ExpiresAt
+	r.Member = h.cfg.Team.Responsible(by.Actor)
+	r.Suspended = false
+}
+
+func errSuspended(id string) error {
+	return fault.New("origin/events/webhook", fault.Conflict,
+		"the webhook is suspended, because its creator was removed or demoted: an owner can adopt it (streamgate grant adopt webhook %s)", id)
 }
 
 // Change changes a webhook. One that is switched on again goes on where it stopped.

@@ -26,6 +26,16 @@ type replacedSecret struct {
 // a day, unless expirePrevious drops all earlier secrets at once. The ed25519 key stays, because its private part
 // never leaves the origin.
 func (h *Hooks) RotateSecret(id string, expirePrevious bool) (w Webhook, secret string, err error) {
+	return h.rotate(id, expirePrevious, nil)
+}
+
+// Adopt makes an author the maker of a webhook, and gives it a new secret, which alone signs from now on. A suspended
+// webhook goes on where it stopped.
+func (h *Hooks) Adopt(id string, by Author) (w Webhook, secret string, err error) {
+	return h.rotate(id, true, &by)
+}
+
+func (h *Hooks) rotate(id string, expirePrevious bool, adopter *Author) (w Webhook, secret string, err error) {
 	const op = "origin/events/webhook.RotateSecret"
 	s, err := h.find(id)
 	if err != nil {
@@ -46,11 +56,15 @@ func (h *Hooks) RotateSecret(id string, expirePrevious bool) (w Webhook, secret 
 	if expirePrevious {
 		s.record.Replaced, s.record.PreviousSecretExpiresAt = nil, time.Time{}
 	}
+	if adopter != nil {
+		h.assign(&s.record, *adopter)
+	}
 	if err := s.save(); err != nil {
 		s.record = old
 		return w, "", fault.Wrap(op, err)
 	}
 	s.keys = next
+	wake(s.wake)
 	return s.record.Webhook, next.secret(), nil
 }
 
@@ -60,6 +74,10 @@ func (s *sender) sign(id string, at time.Time, body []byte) (url, signatures str
 	s.expire()
 	r, k := s.record, s.keys
 	s.mu.Unlock()
+	if r.Suspended {
+		return "", "", errSuspended(r.ID)
+	}
+
 	replaced := make([][]byte, len(r.Replaced))
 	for i, old := range r.Replaced {
 		if replaced[i], err = s.hooks.cfg.Secrets.Open(old.Sealed, "webhook "+r.ID); err != nil {

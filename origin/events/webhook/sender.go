@@ -99,10 +99,11 @@ func (s *sender) show() Webhook {
 	return s.record.Webhook
 }
 
-// expire disables the webhook if its time is up, and drops replaced secrets whose time is. The next save stores
-// that. The caller holds s.mu.
+// expire disables the webhook if its time is up, drops replaced secrets whose time is, and suspends it while its member
+// may not read its events. The next save stores that. The caller holds s.mu.
 func (s *sender) expire() {
 	r, now := &s.record, s.hooks.cfg.Now()
+	r.Suspended = !s.hooks.cfg.Team.May(r.Member, r.Scope())
 	if r.Enabled && r.expired(now) {
 		r.Enabled, r.Reason = false, "the API key that created it has expired"
 	}
@@ -182,7 +183,7 @@ func (s *sender) work(ctx context.Context) (next time.Time, err error) {
 	now := s.hooks.cfg.Now()
 	s.mu.Lock()
 	s.expire()
-	at, on, room := s.at, s.record.Enabled, maxRetries-len(s.retries)
+	at, on, room := s.at, s.record.Enabled && !s.record.Suspended, maxRetries-len(s.retries)
 	filter := event.Filter{Types: s.record.Types}
 	due, later := s.due(now)
 	s.mu.Unlock()

@@ -105,6 +105,7 @@ func (r *receiver) set(answer func(model.Event) int) {
 
 // fixture is an origin's stream and webhooks with a clock that the test moves.
 type fixture struct {
+	team   team
 	t      *testing.T
 	db     *kv.DB
 	passed atomic.Int64 // nanoseconds since begin
@@ -135,7 +136,7 @@ func (h *fixture) clock() time.Time { return begin.Add(time.Duration(h.passed.Lo
 func (h *fixture) restart(networks []netip.Prefix) {
 	secrets, err := crypt.NewSealer(make([]byte, 32), "webhook secrets")
 	if err == nil {
-		h.Hooks, err = webhook.Open(webhook.Config{DB: h.db, Events: h.events, Secrets: secrets, Networks: networks, Now: h.clock})
+		h.Hooks, err = webhook.Open(webhook.Config{DB: h.db, Events: h.events, Secrets: secrets, Team: &h.team, Networks: networks, Now: h.clock})
 	}
 	if err != nil {
 		h.t.Fatal(err)
@@ -352,7 +353,7 @@ func TestDatabaseDoesNotRevealSecrets(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := webhook.Open(webhook.Config{DB: h.db, Events: h.events, Secrets: other}); fault.KindOf(err) != fault.Corrupt {
+	if _, err := webhook.Open(webhook.Config{DB: h.db, Events: h.events, Secrets: other, Team: &h.team}); fault.KindOf(err) != fault.Corrupt {
 		t.Errorf("another master key: %v", err)
 	}
 }

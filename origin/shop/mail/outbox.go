@@ -17,7 +17,6 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/locale"
 	"github.com/streamgate/streamgate/internal/storage/kv"
-	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/shop/due"
 	"github.com/streamgate/streamgate/origin/shop/mail/relay"
 	"github.com/streamgate/streamgate/origin/shop/passes"
@@ -134,8 +133,6 @@ type Config struct {
 
 	// Buyers is zero at an origin without passes. Its outbox sends only notices, and needs no PublicURL.
 	Buyers passes.Buyers
-	// Backs reports whether the maker of an unused link still backs it.
-	Backs func(account.Maker) bool
 	// Membership returns the one that pays for an order's pass, or nil.
 	Membership func(passes.Order) *model.Membership
 	// TokenOf returns the token for the page of an order by card; empty if it has none. SendNews needs it.
@@ -176,7 +173,7 @@ type Outbox struct {
 func Open(cfg Config) (*Outbox, error) {
 	const op = "origin/shop/mail.Open"
 	hasOrders := cfg.Buyers != (passes.Buyers{})
-	if cfg.DB == nil || cfg.DailyLimit <= 0 || cfg.Backs == nil || cfg.Brand == nil ||
+	if cfg.DB == nil || cfg.DailyLimit <= 0 || cfg.Brand == nil ||
 		cfg.Membership == nil || (hasOrders && cfg.PublicURL == "") || cfg.Log == nil {
 		return nil, fault.New(op, fault.Invalid, "a field of Config is missing")
 	}

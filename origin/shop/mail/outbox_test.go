@@ -84,7 +84,7 @@ func open(t *testing.T, dailyLimit int) *origin {
 	t.Cleanup(func() { o.box.Close(); _ = l.Close() })
 	server, err := relay.New(conf.Origin{Mail: conf.Mail{Server: "smtp://" + l.Addr().String(), From: "passes@yard.example"}})
 	must(t, err)
-	o.cfg = mail.Config{DB: db, Relay: server, DailyLimit: dailyLimit, Buyers: o.orders.Buyers, Backs: func(account.Maker) bool { return true },
+	o.cfg = mail.Config{DB: db, Relay: server, DailyLimit: dailyLimit, Buyers: o.orders.Buyers,
 		Membership: func(passes.Order) *model.Membership { return nil },
 		Brand:      func() brand.Brand { return brand.Brand{Name: "Yard"} }, PublicURL: "https://yard.example",
 		Now: func() time.Time { return o.now }, Log: zap.NewNop()}
@@ -300,3 +300,5 @@ func TestANewMailboxDoesNotLearnTheName(t *testing.T) {
 		}
 	}
 }
+
+func anyMaker(account.Maker) bool { return true }

@@ -12,19 +12,11 @@ import (
 const maxListed = 100
 
 // hasUse reports whether the link of an order leads to a pass.
-func (o *Outbox) hasUse(p passes.Purchase) bool {
-	switch {
-	case p.IsCancelled():
-		return false
-	case p.State == passes.OrderOpen:
-		return o.cfg.Backs(p.Maker)
-	}
-	return p.State != passes.OrderEnded
-}
+func hasUse(p passes.Purchase) bool { return !p.IsCancelled() && p.State != passes.OrderEnded }
 
 // usable returns the orders whose links their buyer may ask for.
 func (o *Outbox) usable(all []passes.Purchase) []passes.Purchase {
-	return slices.DeleteFunc(slices.Clone(all), func(p passes.Purchase) bool { return p.Withheld || !o.hasUse(p) })
+	return slices.DeleteFunc(slices.Clone(all), func(p passes.Purchase) bool { return p.Withheld || !hasUse(p) })
 }
 
 // compose writes a message from its order as it is now. If the message must not be sent, obsolete says why.
@@ -48,7 +40,7 @@ func (o *Outbox) compose(e entry) (_ relay.Message, obsolete string) {
 		if e.Edition != editionOf(order.Order) {
 			return relay.Message{}, "the link or the address has changed"
 		}
-		if !o.hasUse(order) {
+		if !hasUse(order) {
 			return relay.Message{}, "the order was cancelled, or its link has ended"
 		}
 		o.writeLinkEmail(l, order, e.Payment)

@@ -125,22 +125,10 @@ func (r *Registry) Confirm(who account.Caller, kind Kind, g Grant) error {
 	return r.record(who, kind, g.ID, maker{Name: g.Name, Payee: g.Payee})
 }
 
-// Allow fails with Forbidden for a restricted key. It looks the caller up again, because a slow request can outlast a
-// removal.
+// Allow fails with Forbidden if the caller has lost access, because a slow request can outlast a removal.
 func (r *Registry) Allow(who account.Caller) error {
-	const op = "origin/shop/moneygrant.Allow"
-	if who.Kind == account.Admin {
-		return nil
-	}
-
-	entry, works := r.cfg.Accounts.Actor(who.Actor())
-	switch {
-	case !works:
-		return fault.New(op, fault.Forbidden, "%s lost access during the request", who)
-	case r.cfg.Accounts.Restricted(entry):
-		return fault.New(op, fault.Forbidden,
-			"%s cannot sell, refund or change where money goes, because whoever created the key was removed, demoted or revoked: "+
-				"ask an owner for a new key", who)
+	if !r.cfg.Accounts.May(who.Actor(), account.SignedIn) {
+		return fault.New("origin/shop/moneygrant.Allow", fault.Forbidden, "%s lost access during the request", who)
 	}
 	return nil
 }

@@ -8,7 +8,6 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/account"
 )
 
 // Accounts delivers passes to email accounts, and moves them out. An email account is a passkey account whose key the
@@ -94,9 +93,7 @@ func (s *registry) indexAccounts(c *collection) {
 
 // Deliver claims unused links for the accounts of their orders' addresses, and returns the orders as they are then. It
 // skips orders for which accountOf fails, and replaced links, whose mailboxes may be thieves'.
-func (s Accounts) Deliver(contract model.Address, orders []Order, accountOf func(email string) (Recipient, error),
-	valid func(account.Maker) bool,
-) ([]Order, error) {
+func (s Accounts) Deliver(contract model.Address, orders []Order, accountOf func(email string) (Recipient, error)) ([]Order, error) {
 	const op = "origin/shop/passes.Deliver"
 	recipients := map[string]Recipient{} // deriving a key takes too long for the lock
 	for _, o := range orders {
@@ -124,7 +121,7 @@ func (s Accounts) Deliver(contract model.Address, orders []Order, accountOf func
 				continue
 			}
 			to, hasAccount := recipients[l.order.email()]
-			if hasAccount && c.statusOf(l.order).Phase == PhaseUnclaimed && !l.order.Withheld && valid(l.order.Maker) {
+			if hasAccount && c.statusOf(l.order).Phase == PhaseUnclaimed && !l.order.Withheld {
 				records = append(records, Claims(s).firstClaim(c, l.order, to)...)
 			}
 		}

@@ -70,7 +70,7 @@ func (c *cluster) compareGrant(g *grant) (err error) {
 // compareCaller compares what a key or a studio session may do.
 func (c *cluster) compareCaller(g *grant) error {
 	var who struct{ ID, Role string }
-	if err := c.call(g, judge(g, 0, http.StatusOK), "GET /v1/whoami", nil, &who); err != nil || g.ended {
+	if err := c.call(g, judge(g, 0, http.StatusOK), "GET /v1/whoami", nil, &who); err != nil || g.rights() == 0 {
 		return err
 	}
 	errs := []error{differ("id", who.ID, g.principal().id), differ("role", who.Role, g.principal().role)}

@@ -97,23 +97,32 @@ func (g *grant) principal() *grant {
 	return g
 }
 
-// may reports whether a caller has scopes for everyday work.
-func (g *grant) may(need scopes) bool { return !g.ended && g.principal().scopes.has(need) }
+// may reports whether a caller has scopes.
+func (g *grant) may(need scopes) bool { return g.rights() != 0 && g.rights().has(need) }
 
-// mayAdmit reports whether a caller may use scopes to let people or machines in. A key can do so only as far as
-// the member behind it still can, and not after a key between them has ended, unless that was a rotation.
-func (g *grant) mayAdmit(need scopes) bool {
-	if !g.may(need) {
-		return false
-	}
+// rights returns the scopes of a caller; none if it has ended or is suspended. A key has only those that the member
+// behind it still has, and none after a key between them has ended, unless that was a rotation.
+func (g *grant) rights() scopes {
 	caller := g.principal()
 	above := caller
 	for ; above.kind == apiKey; above = above.maker {
 		if above.ended && !caller.succeeds(above) {
-			return false
+			return 0
 		}
 	}
-	return above.may(need)
+	if g.ended || above.ended {
+		return 0
+	}
+	return caller.scopes & above.scopes
+}
+
+// isSuspended reports whether the member behind a webhook may no longer read its events.
+func (g *grant) isSuspended() bool {
+	above := g.maker
+	for above.kind == apiKey {
+		above = above.maker
+	}
+	return !mayReadEvents(above, g)
 }
 
 // succeeds reports whether a key is a successor of the ended key old, which is above it.
@@ -132,12 +141,10 @@ func (g *grant) supported() bool {
 	switch g.kind {
 	case studioSession:
 		return !g.maker.ended
-	case uploadLink:
+	case uploadLink, invitation, loginLink, nodeCode:
 		return g.maker.may(g.needs)
-	case invitation, loginLink, nodeCode:
-		return g.maker.mayAdmit(g.needs)
 	}
-	return true // members, keys and webhooks outlive their makers
+	return true // members outlive their makers, and suspended keys and webhooks stay listed
 }
 
 // issue adds a grant that a caller made.

@@ -14,10 +14,10 @@ const (
 	uploadLinkLapses   situation = "an upload link ends with its maker's authority"
 	nodeCodeLapses     situation = "a node code ends with its maker's authority"
 	lapseByDemotion    situation = "a demotion ends a grant"
-	lapseThroughKey    situation = "a grant ends although the key that made it goes on"
+	lapseThroughKey    situation = "a grant ends although the key that made it is not revoked"
 	promotedAgain      situation = "a member whose grants have ended is made an owner"
 	removedReturns     situation = "a removed member joins again"
-	restrictedKey      situation = "a key that has outlived its maker may not let somebody in"
+	limitedKey         situation = "a key is refused because its maker has lost access"
 	rotation           situation = "a key keeps its powers after a rotation"
 	cappedExpiry       situation = "an expiring key asks for a grant that would outlive it"
 	webhookNeedsScope  situation = "a webhook is refused for the scopes of its events"
@@ -40,7 +40,7 @@ const (
 )
 
 var situations = []situation{invitationLapses, loginLinkLapses, uploadLinkLapses, nodeCodeLapses, lapseByDemotion, lapseThroughKey,
-	promotedAgain, removedReturns, restrictedKey, rotation, cappedExpiry, webhookNeedsScope, uploadEndsWithLink,
+	promotedAgain, removedReturns, limitedKey, rotation, cappedExpiry, webhookNeedsScope, uploadEndsWithLink,
 	linkSupersedes, supersededContinues, endedWhileWritten, deletedWithUpload, teamDeletesUpload, transcodingFails, killedWhileTranscoding,
 	restartDuringUpload, newcomerAfterReplacement, newcomerOutsideOldGate, finishingEarlierFile, droppedWhileWatched, lostRight}
 

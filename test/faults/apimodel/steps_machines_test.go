@@ -22,7 +22,7 @@ func (w *world) createWebhook() *step {
 	}
 	by := w.caller(peopleWrite)
 	if w.chance(40) {
-		by = prefer(w, w.all(adminToken, apiKey), func(k *grant) bool { return k.mayAdmit(peopleWrite) && !mayReadEvents(k, g) })
+		by = prefer(w, w.all(adminToken, apiKey), func(k *grant) bool { return k.may(peopleWrite) && !mayReadEvents(k, g) })
 	}
 	want := w.judgeAdmission(by, peopleWrite, http.StatusCreated)
 	w.reachIf(want.ok() && !mayReadEvents(by, g), webhookNeedsScope)
@@ -45,6 +45,7 @@ func (w *world) redirectWebhook() *step {
 	}
 	by, path := w.caller(peopleWrite), w.name("/moved")
 	want := w.judgeAdmission(by, peopleWrite, http.StatusOK).refuse(g.ended, http.StatusNotFound).refuse(!mayReadEvents(by, g), http.StatusForbidden)
+	want.refuse(g.isSuspended(), http.StatusConflict)
 	if want.ok() {
 		g.maker = by.principal()
 	}
@@ -67,12 +68,16 @@ func (w *world) testWebhook() *step {
 	}
 	by := w.caller(peopleWrite)
 	want := judge(by, peopleWrite, http.StatusOK).refuse(g.ended, http.StatusNotFound).refuse(!mayReadEvents(by, g), http.StatusForbidden)
+	received := http.StatusOK
+	if g.isSuspended() {
+		received = 0
+	}
 	return want.step(func(c *cluster) error {
 		var delivery struct{ Status int }
 		if err := c.call(by, want, "POST /v1/webhooks/"+g.id+":test", nil, &delivery); err != nil || !want.ok() {
 			return err
 		}
-		return differ("the receiver's status", delivery.Status, http.StatusOK)
+		return differ("the receiver's status", delivery.Status, received)
 	}, "%v tests %v", by, g)
 }
 

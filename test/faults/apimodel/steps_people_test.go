@@ -20,9 +20,9 @@ var (
 
 // judgeAdmission is judge for a call that lets a person or a machine in.
 func (w *world) judgeAdmission(by *grant, need scopes, success int) *verdict {
-	w.reachIf(by.may(need) && !by.mayAdmit(need), restrictedKey)
-	w.reachIf(by.mayAdmit(need) && by.kind == apiKey && by.maker.ended, rotation)
-	return judge(by, need, success).refuse(!by.mayAdmit(need), http.StatusForbidden)
+	w.reachIf(by.kind == apiKey && !by.ended && by.scopes.has(need) && !by.may(need), limitedKey)
+	w.reachIf(by.may(need) && by.kind == apiKey && by.maker.ended, rotation)
+	return judge(by, need, success)
 }
 
 // create applies the creation of a grant, which is asked to last for life, or for ever if that is zero.

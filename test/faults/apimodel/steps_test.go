@@ -179,7 +179,7 @@ type verdict struct {
 // judge begins the verdict for a call that needs scopes.
 func judge(by *grant, need scopes, success int) *verdict {
 	v := &verdict{success: success}
-	return v.refuse(by.ended, http.StatusUnauthorized).refuse(!by.may(need), http.StatusForbidden)
+	return v.refuse(by.rights() == 0, http.StatusUnauthorized).refuse(!by.may(need), http.StatusForbidden)
 }
 
 // refuse adds a refusal if its condition holds. A caller that is not signed in learns nothing else.

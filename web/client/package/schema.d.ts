@@ -583,6 +583,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/claim_links:reissue": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Give new links to the orders whose links were revoked, and email them
+         * @description Cancel the orders that a thief has made first.
+         */
+        post: operations["reissueClaimLinks"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/passes/{contract}/claim_links:erase": {
         parameters: {
             query?: never;
@@ -1169,9 +1189,29 @@ export interface paths {
         put?: never;
         /**
          * Keep a grant that directs money
-         * @description The caller becomes its creator, so revoking what its earlier creator made spares it. A paused Stripe account resumes its checkouts. Restricted keys get 403.
+         * @description The caller becomes its creator, so revoking what its earlier creator made spares it. A paused Stripe account resumes its checkouts.
          */
         post: operations["confirmGrant"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/grants/{kind}/{grant}:adopt": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Take over a key, a webhook or an address for alerts, also a suspended one
+         * @description The caller becomes its creator. A key or a webhook gets a new secret, and the old one stops working at once.
+         */
+        post: operations["adoptGrant"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1188,7 +1228,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * End everything that a member or key made, including keys, webhooks and what directs money
+         * End everything that a member or key made, including keys, webhooks, unused claim links and what directs money
          * @description Members, nodes, linked wallets and the calling key stay, as do kinds for which the caller lacks the write scope.
          */
         post: operations["revokeGrants"];
@@ -4456,6 +4496,10 @@ export interface components {
             /** @description A new address for the order. The default is the one that it has. */
             mail?: string;
         };
+        ReissueClaimLinksRequest: {
+            /** @description Who made the revoked links, itself or through keys: member:ID, key:ID or admin. */
+            created_by: string;
+        };
         EraseClaimLinkRequest: {
             token_id: string;
         };
@@ -5609,6 +5653,12 @@ export interface components {
                 [key: string]: number;
             };
         };
+        /** @description What was reissued. */
+        ReissueClaimLinksResponse: {
+            links: number;
+            /** @description How many of them are sent by email. Request the others by their orders' ids. */
+            emails: number;
+        };
         /** @enum {string} */
         NodeRole: "origin" | "edge" | "watcher" | "dns" | "worker";
         /** @description An invitation for a machine to join the cluster. */
@@ -6553,7 +6603,7 @@ export interface components {
         /** @description Something that gives access or directs money. */
         Grant: {
             /** @enum {string} */
-            kind: "claim_link" | "invitation" | "key" | "login_link" | "member" | "node" | "node_invitation" | Since<"0.6", "offer_link"> | "preview" | "recovered_passkey" | "recovery_link" | Since<"0.6", "royalty"> | Since<"0.6", "sale"> | "stream_key" | Since<"0.6", "stripe_account"> | "studio_session" | "upload_link" | "viewer_link" | "viewer_session" | "webhook";
+            kind: "alert_address" | "claim_link" | "invitation" | "key" | "login_link" | "member" | "node" | "node_invitation" | Since<"0.6", "offer_link"> | "preview" | "recovered_passkey" | "recovery_link" | Since<"0.6", "royalty"> | Since<"0.6", "sale"> | "stream_key" | Since<"0.6", "stripe_account"> | "studio_session" | "upload_link" | "viewer_link" | "viewer_session" | "webhook";
             id: string;
             /** @description A name or title, a webhook's URL, a node's roles, or a viewer's external_id. */
             name?: string;
@@ -6568,19 +6618,21 @@ export interface components {
             expires_at?: string;
             video?: string;
             site?: string;
-            /** @description As in Key. */
+            /** @description Never set: see suspended. */
             restricted?: boolean;
             /** @description The name of the member or key in created_by. Only in lists, for callers with people:read. */
             creator_name?: string;
             /**
-             * @description Set if that member or key has lost access, or is a restricted key. Only in lists, for callers with people:read.
+             * @description Set if that member or key has lost access. Only in lists, for callers with people:read.
              * @enum {string}
              */
-            creator_status?: "ended" | "restricted";
+            creator_status?: "ended";
             /** @description Where the money goes: the wallet of a sale or a royalty, the URL of an offer_link, or a Stripe account. Missing for a free sale, and for one that was made elsewhere and was not read when it was offered. */
             payee?: string;
             /** @description As in StripeAccount. */
             paused?: boolean;
+            /** @description True for a key, webhook or alert_address that does not work until an owner adopts it. */
+            suspended?: boolean;
         };
         /** @description A page of grants, sorted by kind and id. */
         ListGrantsResponse: {
@@ -6588,17 +6640,26 @@ export interface components {
             /** @description Missing on the last page. */
             next_page_token?: string;
         };
+        /** @description An adopted grant. */
+        AdoptGrantResponse: {
+            /** @description A key has a new one. */
+            id: string;
+            /** @description It is shown only now. An address has none. */
+            secret?: string;
+        };
         /** @description What was ended. */
         RevokeGrantsResponse: {
             /** @description The first 200. */
             ended: components["schemas"]["Grant"][];
             ended_count: number;
+            /** @description How many of them are claim links. POST /v1/claim_links:reissue gives their orders new ones. */
+            ended_claim_links: number;
         };
         /**
          * @description A scope that ends in :write includes :read
          * @enum {string}
          */
-        Scope: "videos:read" | "videos:write" | "sessions:read" | "people:read" | "people:write" | "nodes:read" | "nodes:write" | "audit:read" | "viewers:read" | "viewers:write";
+        Scope: "videos:read" | "videos:write" | "orders:write" | "sessions:read" | "people:read" | "people:write" | "nodes:read" | "nodes:write" | "audit:read" | "viewers:read" | "viewers:write";
         /** @description A key for programs that use the API. */
         Key: {
             id: string;
@@ -6624,8 +6685,10 @@ export interface components {
             last_used_at: string | null;
             /** @description The site whose viewers the key acts for. */
             site?: string;
-            /** @description True if it cannot invite people or nodes, or create keys or webhooks, because whoever made it was removed, demoted or revoked. */
+            /** @description Never set: see suspended. */
             restricted?: boolean;
+            /** @description True if it does not work, because whoever made it was removed or revoked, or has none of its scopes left. An owner can adopt it. */
+            suspended?: boolean;
         };
         /** @description A page of keys. */
         ListKeysResponse: {
@@ -8957,6 +9020,8 @@ export interface components {
              * @description Until when requests are also signed with the previous secret.
              */
             previous_secret_expires_at?: string;
+            /** @description True if it gets no events, because the member behind it was removed or may no longer read them. An owner can adopt it. */
+            suspended?: boolean;
         };
         /** @description An event that was sent to a webhook. */
         Delivery: {
@@ -10366,6 +10431,34 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    reissueClaimLinks: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReissueClaimLinksRequest"];
+            };
+        };
+        responses: {
+            /** @description What was reissued. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ReissueClaimLinksResponse"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     eraseClaimLink: {
         parameters: {
             query?: never;
@@ -11386,6 +11479,32 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    adoptGrant: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description key, webhook or alert_address. */
+                kind: string;
+                /** @description Id of the grant. */
+                grant: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description An adopted grant. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AdoptGrantResponse"];
+                };
             };
             default: components["responses"]["Problem"];
         };

@@ -1272,6 +1272,105 @@ func (x *ListClaimLinksResponse) GetMailCounts() map[string]int32 {
 	return nil
 }
 
+type ReissueClaimLinksRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Who made the revoked links, itself or through keys: member:ID, key:ID or admin.
+	CreatedBy     string `protobuf:"bytes,1,opt,name=created_by,json=createdBy,proto3" json:"created_by,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReissueClaimLinksRequest) Reset() {
+	*x = ReissueClaimLinksRequest{}
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[14]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReissueClaimLinksRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReissueClaimLinksRequest) ProtoMessage() {}
+
+func (x *ReissueClaimLinksRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[14]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReissueClaimLinksRequest.ProtoReflect.Descriptor instead.
+func (*ReissueClaimLinksRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{14}
+}
+
+func (x *ReissueClaimLinksRequest) GetCreatedBy() string {
+	if x != nil {
+		return x.CreatedBy
+	}
+	return ""
+}
+
+// What was reissued.
+type ReissueClaimLinksResponse struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Links int32                  `protobuf:"varint,1,opt,name=links,proto3" json:"links,omitempty"`
+	// How many of them are sent by email. Request the others by their orders' ids.
+	Emails        int32 `protobuf:"varint,2,opt,name=emails,proto3" json:"emails,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReissueClaimLinksResponse) Reset() {
+	*x = ReissueClaimLinksResponse{}
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[15]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReissueClaimLinksResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReissueClaimLinksResponse) ProtoMessage() {}
+
+func (x *ReissueClaimLinksResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[15]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReissueClaimLinksResponse.ProtoReflect.Descriptor instead.
+func (*ReissueClaimLinksResponse) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{15}
+}
+
+func (x *ReissueClaimLinksResponse) GetLinks() int32 {
+	if x != nil {
+		return x.Links
+	}
+	return 0
+}
+
+func (x *ReissueClaimLinksResponse) GetEmails() int32 {
+	if x != nil {
+		return x.Emails
+	}
+	return 0
+}
+
 var File_streamgate_api_v1_claim_link_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
@@ -1443,14 +1542,20 @@ const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\x0fMailCountsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\x05R\x05value:\x028\x01B\x12\n" +
-	"\x10_next_page_token2\xd5\n" +
+	"\x10_next_page_token\"?\n" +
+	"\x18ReissueClaimLinksRequest\x12#\n" +
 	"\n" +
+	"created_by\x18\x01 \x01(\tB\x04\xe2A\x01\x02R\tcreatedBy\"I\n" +
+	"\x19ReissueClaimLinksResponse\x12\x14\n" +
+	"\x05links\x18\x01 \x01(\x05R\x05links\x12\x16\n" +
+	"\x06emails\x18\x02 \x01(\x05R\x06emails2\xea\v\n" +
 	"\x10ClaimLinkService\x12\x8e\x01\n" +
 	"\x0fCreateClaimLink\x12).streamgate.api.v1.CreateClaimLinkRequest\x1a\x1c.streamgate.api.v1.ClaimLink\"2\x8a\xe7\x18\x02 \x01\x82\xd3\xe4\x93\x02&:\x01*\"!/v1/passes/{contract}/claim_links\x12\xa9\x01\n" +
 	"\x10ImportClaimLinks\x12*.streamgate.api.v1.ImportClaimLinksRequest\x1a+.streamgate.api.v1.ImportClaimLinksResponse\"<\x8a\xe7\x18\x02 \x01\x82\xd3\xe4\x93\x020:\x04file\"(/v1/passes/{contract}/claim_links:import\x12\x95\x01\n" +
 	"\x0fCancelClaimLink\x12).streamgate.api.v1.CancelClaimLinkRequest\x1a\x1c.streamgate.api.v1.ClaimLink\"9\x8a\xe7\x18\x02 \x01\x82\xd3\xe4\x93\x02-:\x01*\"(/v1/passes/{contract}/claim_links:cancel\x12\x98\x01\n" +
 	"\x10ReplaceClaimLink\x12*.streamgate.api.v1.ReplaceClaimLinkRequest\x1a\x1c.streamgate.api.v1.ClaimLink\":\x8a\xe7\x18\x02 \x01\x82\xd3\xe4\x93\x02.:\x01*\")/v1/passes/{contract}/claim_links:replace\x12\x92\x01\n" +
-	"\rMailClaimLink\x12'.streamgate.api.v1.MailClaimLinkRequest\x1a\x1c.streamgate.api.v1.ClaimLink\":\x8a\xe7\x18\x05\b\xca\x01 \x01\x82\xd3\xe4\x93\x02+:\x01*\"&/v1/passes/{contract}/claim_links:mail\x12\x86\x01\n" +
+	"\rMailClaimLink\x12'.streamgate.api.v1.MailClaimLinkRequest\x1a\x1c.streamgate.api.v1.ClaimLink\":\x8a\xe7\x18\x05\b\xca\x01 \x01\x82\xd3\xe4\x93\x02+:\x01*\"&/v1/passes/{contract}/claim_links:mail\x12\x92\x01\n" +
+	"\x11ReissueClaimLinks\x12+.streamgate.api.v1.ReissueClaimLinksRequest\x1a,.streamgate.api.v1.ReissueClaimLinksResponse\"\"\x82\xd3\xe4\x93\x02\x1c:\x01*\"\x17/v1/claim_links:reissue\x12\x86\x01\n" +
 	"\x0eEraseClaimLink\x12(.streamgate.api.v1.EraseClaimLinkRequest\x1a\x16.google.protobuf.Empty\"2\x82\xd3\xe4\x93\x02,:\x01*\"'/v1/passes/{contract}/claim_links:erase\x12\x85\x01\n" +
 	"\vSetRecovery\x12%.streamgate.api.v1.SetRecoveryRequest\x1a!.streamgate.api.v1.PassCollection\",\x82\xd3\xe4\x93\x02&:\x01*\"!/v1/passes/{contract}:setRecovery\x12\x8b\x01\n" +
 	"\rSetEmailLogin\x12'.streamgate.api.v1.SetEmailLoginRequest\x1a!.streamgate.api.v1.PassCollection\".\x82\xd3\xe4\x93\x02(:\x01*\"#/v1/passes/{contract}:setEmailLogin\x12\x90\x01\n" +
@@ -1469,67 +1574,71 @@ func file_streamgate_api_v1_claim_link_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_claim_link_proto_rawDescData
 }
 
-var file_streamgate_api_v1_claim_link_proto_msgTypes = make([]protoimpl.MessageInfo, 16)
+var file_streamgate_api_v1_claim_link_proto_msgTypes = make([]protoimpl.MessageInfo, 18)
 var file_streamgate_api_v1_claim_link_proto_goTypes = []any{
-	(*ClaimLink)(nil),                // 0: streamgate.api.v1.ClaimLink
-	(*CreateClaimLinkRequest)(nil),   // 1: streamgate.api.v1.CreateClaimLinkRequest
-	(*MailClaimLinkRequest)(nil),     // 2: streamgate.api.v1.MailClaimLinkRequest
-	(*EraseClaimLinkRequest)(nil),    // 3: streamgate.api.v1.EraseClaimLinkRequest
-	(*SetRecoveryRequest)(nil),       // 4: streamgate.api.v1.SetRecoveryRequest
-	(*SetEmailLoginRequest)(nil),     // 5: streamgate.api.v1.SetEmailLoginRequest
-	(*ImportClaimLinksRequest)(nil),  // 6: streamgate.api.v1.ImportClaimLinksRequest
-	(*ListedOrder)(nil),              // 7: streamgate.api.v1.ListedOrder
-	(*ListedValue)(nil),              // 8: streamgate.api.v1.ListedValue
-	(*ImportClaimLinksResponse)(nil), // 9: streamgate.api.v1.ImportClaimLinksResponse
-	(*CancelClaimLinkRequest)(nil),   // 10: streamgate.api.v1.CancelClaimLinkRequest
-	(*ReplaceClaimLinkRequest)(nil),  // 11: streamgate.api.v1.ReplaceClaimLinkRequest
-	(*ListClaimLinksRequest)(nil),    // 12: streamgate.api.v1.ListClaimLinksRequest
-	(*ListClaimLinksResponse)(nil),   // 13: streamgate.api.v1.ListClaimLinksResponse
-	nil,                              // 14: streamgate.api.v1.ListClaimLinksResponse.CountsEntry
-	nil,                              // 15: streamgate.api.v1.ListClaimLinksResponse.MailCountsEntry
-	(*timestamppb.Timestamp)(nil),    // 16: google.protobuf.Timestamp
-	(*httpbody.HttpBody)(nil),        // 17: google.api.HttpBody
-	(*ReadNote)(nil),                 // 18: streamgate.api.v1.ReadNote
-	(*fieldmaskpb.FieldMask)(nil),    // 19: google.protobuf.FieldMask
-	(*emptypb.Empty)(nil),            // 20: google.protobuf.Empty
-	(*PassCollection)(nil),           // 21: streamgate.api.v1.PassCollection
+	(*ClaimLink)(nil),                 // 0: streamgate.api.v1.ClaimLink
+	(*CreateClaimLinkRequest)(nil),    // 1: streamgate.api.v1.CreateClaimLinkRequest
+	(*MailClaimLinkRequest)(nil),      // 2: streamgate.api.v1.MailClaimLinkRequest
+	(*EraseClaimLinkRequest)(nil),     // 3: streamgate.api.v1.EraseClaimLinkRequest
+	(*SetRecoveryRequest)(nil),        // 4: streamgate.api.v1.SetRecoveryRequest
+	(*SetEmailLoginRequest)(nil),      // 5: streamgate.api.v1.SetEmailLoginRequest
+	(*ImportClaimLinksRequest)(nil),   // 6: streamgate.api.v1.ImportClaimLinksRequest
+	(*ListedOrder)(nil),               // 7: streamgate.api.v1.ListedOrder
+	(*ListedValue)(nil),               // 8: streamgate.api.v1.ListedValue
+	(*ImportClaimLinksResponse)(nil),  // 9: streamgate.api.v1.ImportClaimLinksResponse
+	(*CancelClaimLinkRequest)(nil),    // 10: streamgate.api.v1.CancelClaimLinkRequest
+	(*ReplaceClaimLinkRequest)(nil),   // 11: streamgate.api.v1.ReplaceClaimLinkRequest
+	(*ListClaimLinksRequest)(nil),     // 12: streamgate.api.v1.ListClaimLinksRequest
+	(*ListClaimLinksResponse)(nil),    // 13: streamgate.api.v1.ListClaimLinksResponse
+	(*ReissueClaimLinksRequest)(nil),  // 14: streamgate.api.v1.ReissueClaimLinksRequest
+	(*ReissueClaimLinksResponse)(nil), // 15: streamgate.api.v1.ReissueClaimLinksResponse
+	nil,                               // 16: streamgate.api.v1.ListClaimLinksResponse.CountsEntry
+	nil,                               // 17: streamgate.api.v1.ListClaimLinksResponse.MailCountsEntry
+	(*timestamppb.Timestamp)(nil),     // 18: google.protobuf.Timestamp
+	(*httpbody.HttpBody)(nil),         // 19: google.api.HttpBody
+	(*ReadNote)(nil),                  // 20: streamgate.api.v1.ReadNote
+	(*fieldmaskpb.FieldMask)(nil),     // 21: google.protobuf.FieldMask
+	(*emptypb.Empty)(nil),             // 22: google.protobuf.Empty
+	(*PassCollection)(nil),            // 23: streamgate.api.v1.PassCollection
 }
 var file_streamgate_api_v1_claim_link_proto_depIdxs = []int32{
-	16, // 0: streamgate.api.v1.ClaimLink.created_at:type_name -> google.protobuf.Timestamp
-	16, // 1: streamgate.api.v1.ClaimLink.paid_until:type_name -> google.protobuf.Timestamp
-	16, // 2: streamgate.api.v1.ClaimLink.mail_at:type_name -> google.protobuf.Timestamp
-	16, // 3: streamgate.api.v1.CreateClaimLinkRequest.paid_until:type_name -> google.protobuf.Timestamp
-	17, // 4: streamgate.api.v1.ImportClaimLinksRequest.file:type_name -> google.api.HttpBody
-	16, // 5: streamgate.api.v1.ListedOrder.paid_until:type_name -> google.protobuf.Timestamp
-	16, // 6: streamgate.api.v1.ListedOrder.renewed_until:type_name -> google.protobuf.Timestamp
+	18, // 0: streamgate.api.v1.ClaimLink.created_at:type_name -> google.protobuf.Timestamp
+	18, // 1: streamgate.api.v1.ClaimLink.paid_until:type_name -> google.protobuf.Timestamp
+	18, // 2: streamgate.api.v1.ClaimLink.mail_at:type_name -> google.protobuf.Timestamp
+	18, // 3: streamgate.api.v1.CreateClaimLinkRequest.paid_until:type_name -> google.protobuf.Timestamp
+	19, // 4: streamgate.api.v1.ImportClaimLinksRequest.file:type_name -> google.api.HttpBody
+	18, // 5: streamgate.api.v1.ListedOrder.paid_until:type_name -> google.protobuf.Timestamp
+	18, // 6: streamgate.api.v1.ListedOrder.renewed_until:type_name -> google.protobuf.Timestamp
 	7,  // 7: streamgate.api.v1.ImportClaimLinksResponse.orders:type_name -> streamgate.api.v1.ListedOrder
-	18, // 8: streamgate.api.v1.ImportClaimLinksResponse.notes:type_name -> streamgate.api.v1.ReadNote
+	20, // 8: streamgate.api.v1.ImportClaimLinksResponse.notes:type_name -> streamgate.api.v1.ReadNote
 	8,  // 9: streamgate.api.v1.ImportClaimLinksResponse.statuses:type_name -> streamgate.api.v1.ListedValue
 	8,  // 10: streamgate.api.v1.ImportClaimLinksResponse.products:type_name -> streamgate.api.v1.ListedValue
-	19, // 11: streamgate.api.v1.ListClaimLinksRequest.fields:type_name -> google.protobuf.FieldMask
+	21, // 11: streamgate.api.v1.ListClaimLinksRequest.fields:type_name -> google.protobuf.FieldMask
 	0,  // 12: streamgate.api.v1.ListClaimLinksResponse.claim_links:type_name -> streamgate.api.v1.ClaimLink
-	14, // 13: streamgate.api.v1.ListClaimLinksResponse.counts:type_name -> streamgate.api.v1.ListClaimLinksResponse.CountsEntry
-	15, // 14: streamgate.api.v1.ListClaimLinksResponse.mail_counts:type_name -> streamgate.api.v1.ListClaimLinksResponse.MailCountsEntry
+	16, // 13: streamgate.api.v1.ListClaimLinksResponse.counts:type_name -> streamgate.api.v1.ListClaimLinksResponse.CountsEntry
+	17, // 14: streamgate.api.v1.ListClaimLinksResponse.mail_counts:type_name -> streamgate.api.v1.ListClaimLinksResponse.MailCountsEntry
 	1,  // 15: streamgate.api.v1.ClaimLinkService.CreateClaimLink:input_type -> streamgate.api.v1.CreateClaimLinkRequest
 	6,  // 16: streamgate.api.v1.ClaimLinkService.ImportClaimLinks:input_type -> streamgate.api.v1.ImportClaimLinksRequest
 	10, // 17: streamgate.api.v1.ClaimLinkService.CancelClaimLink:input_type -> streamgate.api.v1.CancelClaimLinkRequest
 	11, // 18: streamgate.api.v1.ClaimLinkService.ReplaceClaimLink:input_type -> streamgate.api.v1.ReplaceClaimLinkRequest
 	2,  // 19: streamgate.api.v1.ClaimLinkService.MailClaimLink:input_type -> streamgate.api.v1.MailClaimLinkRequest
-	3,  // 20: streamgate.api.v1.ClaimLinkService.EraseClaimLink:input_type -> streamgate.api.v1.EraseClaimLinkRequest
-	4,  // 21: streamgate.api.v1.ClaimLinkService.SetRecovery:input_type -> streamgate.api.v1.SetRecoveryRequest
-	5,  // 22: streamgate.api.v1.ClaimLinkService.SetEmailLogin:input_type -> streamgate.api.v1.SetEmailLoginRequest
-	12, // 23: streamgate.api.v1.ClaimLinkService.ListClaimLinks:input_type -> streamgate.api.v1.ListClaimLinksRequest
-	0,  // 24: streamgate.api.v1.ClaimLinkService.CreateClaimLink:output_type -> streamgate.api.v1.ClaimLink
-	9,  // 25: streamgate.api.v1.ClaimLinkService.ImportClaimLinks:output_type -> streamgate.api.v1.ImportClaimLinksResponse
-	0,  // 26: streamgate.api.v1.ClaimLinkService.CancelClaimLink:output_type -> streamgate.api.v1.ClaimLink
-	0,  // 27: streamgate.api.v1.ClaimLinkService.ReplaceClaimLink:output_type -> streamgate.api.v1.ClaimLink
-	0,  // 28: streamgate.api.v1.ClaimLinkService.MailClaimLink:output_type -> streamgate.api.v1.ClaimLink
-	20, // 29: streamgate.api.v1.ClaimLinkService.EraseClaimLink:output_type -> google.protobuf.Empty
-	21, // 30: streamgate.api.v1.ClaimLinkService.SetRecovery:output_type -> streamgate.api.v1.PassCollection
-	21, // 31: streamgate.api.v1.ClaimLinkService.SetEmailLogin:output_type -> streamgate.api.v1.PassCollection
-	13, // 32: streamgate.api.v1.ClaimLinkService.ListClaimLinks:output_type -> streamgate.api.v1.ListClaimLinksResponse
-	24, // [24:33] is the sub-list for method output_type
-	15, // [15:24] is the sub-list for method input_type
+	14, // 20: streamgate.api.v1.ClaimLinkService.ReissueClaimLinks:input_type -> streamgate.api.v1.ReissueClaimLinksRequest
+	3,  // 21: streamgate.api.v1.ClaimLinkService.EraseClaimLink:input_type -> streamgate.api.v1.EraseClaimLinkRequest
+	4,  // 22: streamgate.api.v1.ClaimLinkService.SetRecovery:input_type -> streamgate.api.v1.SetRecoveryRequest
+	5,  // 23: streamgate.api.v1.ClaimLinkService.SetEmailLogin:input_type -> streamgate.api.v1.SetEmailLoginRequest
+	12, // 24: streamgate.api.v1.ClaimLinkService.ListClaimLinks:input_type -> streamgate.api.v1.ListClaimLinksRequest
+	0,  // 25: streamgate.api.v1.ClaimLinkService.CreateClaimLink:output_type -> streamgate.api.v1.ClaimLink
+	9,  // 26: streamgate.api.v1.ClaimLinkService.ImportClaimLinks:output_type -> streamgate.api.v1.ImportClaimLinksResponse
+	0,  // 27: streamgate.api.v1.ClaimLinkService.CancelClaimLink:output_type -> streamgate.api.v1.ClaimLink
+	0,  // 28: streamgate.api.v1.ClaimLinkService.ReplaceClaimLink:output_type -> streamgate.api.v1.ClaimLink
+	0,  // 29: streamgate.api.v1.ClaimLinkService.MailClaimLink:output_type -> streamgate.api.v1.ClaimLink
+	15, // 30: streamgate.api.v1.ClaimLinkService.ReissueClaimLinks:output_type -> streamgate.api.v1.ReissueClaimLinksResponse
+	22, // 31: streamgate.api.v1.ClaimLinkService.EraseClaimLink:output_type -> google.protobuf.Empty
+	23, // 32: streamgate.api.v1.ClaimLinkService.SetRecovery:output_type -> streamgate.api.v1.PassCollection
+	23, // 33: streamgate.api.v1.ClaimLinkService.SetEmailLogin:output_type -> streamgate.api.v1.PassCollection
+	13, // 34: streamgate.api.v1.ClaimLinkService.ListClaimLinks:output_type -> streamgate.api.v1.ListClaimLinksResponse
+	25, // [25:35] is the sub-list for method output_type
+	15, // [15:25] is the sub-list for method input_type
 	15, // [15:15] is the sub-list for extension type_name
 	15, // [15:15] is the sub-list for extension extendee
 	0,  // [0:15] is the sub-list for field type_name
@@ -1553,7 +1662,7 @@ func file_streamgate_api_v1_claim_link_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_claim_link_proto_rawDesc), len(file_streamgate_api_v1_claim_link_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   16,
+			NumMessages:   18,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -39,17 +39,19 @@ type Grant struct {
 	ExpiresAt *timestamppb.Timestamp `protobuf:"bytes,6,opt,name=expires_at,json=expiresAt,proto3,oneof" json:"expires_at,omitempty"`
 	Video     *string                `protobuf:"bytes,7,opt,name=video,proto3,oneof" json:"video,omitempty"`
 	Site      *string                `protobuf:"bytes,8,opt,name=site,proto3,oneof" json:"site,omitempty"`
-	// As in Key.
+	// Never set: see suspended.
 	Restricted *bool `protobuf:"varint,9,opt,name=restricted,proto3,oneof" json:"restricted,omitempty"`
 	// The name of the member or key in created_by. Only in lists, for callers with people:read.
 	CreatorName *string `protobuf:"bytes,10,opt,name=creator_name,json=creatorName,proto3,oneof" json:"creator_name,omitempty"`
-	// Set if that member or key has lost access, or is a restricted key. Only in lists, for callers with people:read.
+	// Set if that member or key has lost access. Only in lists, for callers with people:read.
 	CreatorStatus *string `protobuf:"bytes,11,opt,name=creator_status,json=creatorStatus,proto3,oneof" json:"creator_status,omitempty"`
 	// Where the money goes: the wallet of a sale or a royalty, the URL of an offer_link, or a Stripe account. Missing for a
 	// free sale, and for one that was made elsewhere and was not read when it was offered.
 	Payee *string `protobuf:"bytes,12,opt,name=payee,proto3,oneof" json:"payee,omitempty"`
 	// As in StripeAccount.
-	Paused        *bool `protobuf:"varint,13,opt,name=paused,proto3,oneof" json:"paused,omitempty"`
+	Paused *bool `protobuf:"varint,13,opt,name=paused,proto3,oneof" json:"paused,omitempty"`
+	// True for a key, webhook or alert_address that does not work until an owner adopts it.
+	Suspended     *bool `protobuf:"varint,14,opt,name=suspended,proto3,oneof" json:"suspended,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -171,6 +173,13 @@ func (x *Grant) GetPayee() string {
 func (x *Grant) GetPaused() bool {
 	if x != nil && x.Paused != nil {
 		return *x.Paused
+	}
+	return false
+}
+
+func (x *Grant) GetSuspended() bool {
+	if x != nil && x.Suspended != nil {
+		return *x.Suspended
 	}
 	return false
 }
@@ -414,6 +423,115 @@ func (x *ConfirmGrantRequest) GetGrant() string {
 	return ""
 }
 
+type AdoptGrantRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// key, webhook or alert_address.
+	Kind string `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
+	// Id of the grant.
+	Grant         string `protobuf:"bytes,2,opt,name=grant,proto3" json:"grant,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AdoptGrantRequest) Reset() {
+	*x = AdoptGrantRequest{}
+	mi := &file_streamgate_api_v1_grant_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AdoptGrantRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AdoptGrantRequest) ProtoMessage() {}
+
+func (x *AdoptGrantRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_grant_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AdoptGrantRequest.ProtoReflect.Descriptor instead.
+func (*AdoptGrantRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_grant_proto_rawDescGZIP(), []int{5}
+}
+
+func (x *AdoptGrantRequest) GetKind() string {
+	if x != nil {
+		return x.Kind
+	}
+	return ""
+}
+
+func (x *AdoptGrantRequest) GetGrant() string {
+	if x != nil {
+		return x.Grant
+	}
+	return ""
+}
+
+// An adopted grant.
+type AdoptGrantResponse struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// A key has a new one.
+	Id string `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	// It is shown only now. An address has none.
+	Secret        *string `protobuf:"bytes,2,opt,name=secret,proto3,oneof" json:"secret,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AdoptGrantResponse) Reset() {
+	*x = AdoptGrantResponse{}
+	mi := &file_streamgate_api_v1_grant_proto_msgTypes[6]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AdoptGrantResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AdoptGrantResponse) ProtoMessage() {}
+
+func (x *AdoptGrantResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_grant_proto_msgTypes[6]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AdoptGrantResponse.ProtoReflect.Descriptor instead.
+func (*AdoptGrantResponse) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_grant_proto_rawDescGZIP(), []int{6}
+}
+
+func (x *AdoptGrantResponse) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *AdoptGrantResponse) GetSecret() string {
+	if x != nil && x.Secret != nil {
+		return *x.Secret
+	}
+	return ""
+}
+
 type RevokeGrantsRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// member:ID or key:ID, also of one that was removed, or admin.
@@ -424,7 +542,7 @@ type RevokeGrantsRequest struct {
 
 func (x *RevokeGrantsRequest) Reset() {
 	*x = RevokeGrantsRequest{}
-	mi := &file_streamgate_api_v1_grant_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_grant_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -436,7 +554,7 @@ func (x *RevokeGrantsRequest) String() string {
 func (*RevokeGrantsRequest) ProtoMessage() {}
 
 func (x *RevokeGrantsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_grant_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_grant_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -449,7 +567,7 @@ func (x *RevokeGrantsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeGrantsRequest.ProtoReflect.Descriptor instead.
 func (*RevokeGrantsRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_grant_proto_rawDescGZIP(), []int{5}
+	return file_streamgate_api_v1_grant_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *RevokeGrantsRequest) GetCreatedBy() string {
@@ -463,15 +581,17 @@ func (x *RevokeGrantsRequest) GetCreatedBy() string {
 type RevokeGrantsResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The first 200.
-	Ended         []*Grant `protobuf:"bytes,1,rep,name=ended,proto3" json:"ended,omitempty"`
-	EndedCount    int32    `protobuf:"varint,2,opt,name=ended_count,json=endedCount,proto3" json:"ended_count,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Ended      []*Grant `protobuf:"bytes,1,rep,name=ended,proto3" json:"ended,omitempty"`
+	EndedCount int32    `protobuf:"varint,2,opt,name=ended_count,json=endedCount,proto3" json:"ended_count,omitempty"`
+	// How many of them are claim links. POST /v1/claim_links:reissue gives their orders new ones.
+	EndedClaimLinks int32 `protobuf:"varint,3,opt,name=ended_claim_links,json=endedClaimLinks,proto3" json:"ended_claim_links,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *RevokeGrantsResponse) Reset() {
 	*x = RevokeGrantsResponse{}
-	mi := &file_streamgate_api_v1_grant_proto_msgTypes[6]
+	mi := &file_streamgate_api_v1_grant_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -483,7 +603,7 @@ func (x *RevokeGrantsResponse) String() string {
 func (*RevokeGrantsResponse) ProtoMessage() {}
 
 func (x *RevokeGrantsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_grant_proto_msgTypes[6]
+	mi := &file_streamgate_api_v1_grant_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -496,7 +616,7 @@ func (x *RevokeGrantsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeGrantsResponse.ProtoReflect.Descriptor instead.
 func (*RevokeGrantsResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_grant_proto_rawDescGZIP(), []int{6}
+	return file_streamgate_api_v1_grant_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *RevokeGrantsResponse) GetEnded() []*Grant {
@@ -513,13 +633,20 @@ func (x *RevokeGrantsResponse) GetEndedCount() int32 {
 	return 0
 }
 
+func (x *RevokeGrantsResponse) GetEndedClaimLinks() int32 {
+	if x != nil {
+		return x.EndedClaimLinks
+	}
+	return 0
+}
+
 var File_streamgate_api_v1_grant_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_grant_proto_rawDesc = "" +
 	"\n" +
-	"\x1dstreamgate/api/v1/grant.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xda\x06\n" +
-	"\x05Grant\x12\xf5\x01\n" +
-	"\x04kind\x18\x01 \x01(\tB\xe0\x01\x8a\xe7\x18\xdb\x01\x12\xd8\x01claim_link invitation key login_link member node node_invitation offer_link preview recovered_passkey recovery_link royalty sale stream_key stripe_account studio_session upload_link viewer_link viewer_session webhookR\x04kind\x12\x0e\n" +
+	"\x1dstreamgate/api/v1/grant.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\x8e\a\n" +
+	"\x05Grant\x12\x83\x02\n" +
+	"\x04kind\x18\x01 \x01(\tB\xee\x01\x8a\xe7\x18\xe9\x01\x12\xe6\x01alert_address claim_link invitation key login_link member node node_invitation offer_link preview recovered_passkey recovery_link royalty sale stream_key stripe_account studio_session upload_link viewer_link viewer_session webhookR\x04kind\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\x12\x17\n" +
 	"\x04name\x18\x03 \x01(\tH\x00R\x04name\x88\x01\x01\x12\"\n" +
 	"\n" +
@@ -534,11 +661,12 @@ const file_streamgate_api_v1_grant_proto_rawDesc = "" +
 	"restricted\x18\t \x01(\bH\x06R\n" +
 	"restricted\x88\x01\x01\x12&\n" +
 	"\fcreator_name\x18\n" +
-	" \x01(\tH\aR\vcreatorName\x88\x01\x01\x12B\n" +
-	"\x0ecreator_status\x18\v \x01(\tB\x16\x8a\xe7\x18\x12\x12\x10ended restrictedH\bR\rcreatorStatus\x88\x01\x01\x12\x19\n" +
+	" \x01(\tH\aR\vcreatorName\x88\x01\x01\x127\n" +
+	"\x0ecreator_status\x18\v \x01(\tB\v\x8a\xe7\x18\a\x12\x05endedH\bR\rcreatorStatus\x88\x01\x01\x12\x19\n" +
 	"\x05payee\x18\f \x01(\tH\tR\x05payee\x88\x01\x01\x12\x1b\n" +
 	"\x06paused\x18\r \x01(\bH\n" +
-	"R\x06paused\x88\x01\x01B\a\n" +
+	"R\x06paused\x88\x01\x01\x12!\n" +
+	"\tsuspended\x18\x0e \x01(\bH\vR\tsuspended\x88\x01\x01B\a\n" +
 	"\x05_nameB\r\n" +
 	"\v_created_byB\r\n" +
 	"\v_created_atB\r\n" +
@@ -549,7 +677,9 @@ const file_streamgate_api_v1_grant_proto_rawDesc = "" +
 	"\r_creator_nameB\x11\n" +
 	"\x0f_creator_statusB\b\n" +
 	"\x06_payeeB\t\n" +
-	"\a_paused\"\xe5\x01\n" +
+	"\a_pausedB\f\n" +
+	"\n" +
+	"_suspended\"\xe5\x01\n" +
 	"\x11ListGrantsRequest\x12\x1d\n" +
 	"\n" +
 	"created_by\x18\x01 \x01(\tR\tcreatedBy\x12\x12\n" +
@@ -571,20 +701,30 @@ const file_streamgate_api_v1_grant_proto_rawDesc = "" +
 	"\x05grant\x18\x02 \x01(\tR\x05grant\"?\n" +
 	"\x13ConfirmGrantRequest\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x14\n" +
-	"\x05grant\x18\x02 \x01(\tR\x05grant\":\n" +
+	"\x05grant\x18\x02 \x01(\tR\x05grant\"=\n" +
+	"\x11AdoptGrantRequest\x12\x12\n" +
+	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x14\n" +
+	"\x05grant\x18\x02 \x01(\tR\x05grant\"L\n" +
+	"\x12AdoptGrantResponse\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\tR\x02id\x12\x1b\n" +
+	"\x06secret\x18\x02 \x01(\tH\x00R\x06secret\x88\x01\x01B\t\n" +
+	"\a_secret\":\n" +
 	"\x13RevokeGrantsRequest\x12#\n" +
 	"\n" +
-	"created_by\x18\x01 \x01(\tB\x04\xe2A\x01\x02R\tcreatedBy\"g\n" +
+	"created_by\x18\x01 \x01(\tB\x04\xe2A\x01\x02R\tcreatedBy\"\x93\x01\n" +
 	"\x14RevokeGrantsResponse\x12.\n" +
 	"\x05ended\x18\x01 \x03(\v2\x18.streamgate.api.v1.GrantR\x05ended\x12\x1f\n" +
 	"\vended_count\x18\x02 \x01(\x05R\n" +
-	"endedCount2\xb4\x04\n" +
+	"endedCount\x12*\n" +
+	"\x11ended_claim_links\x18\x03 \x01(\x05R\x0fendedClaimLinks2\xbf\x05\n" +
 	"\fGrantService\x12m\n" +
 	"\n" +
 	"ListGrants\x12$.streamgate.api.v1.ListGrantsRequest\x1a%.streamgate.api.v1.ListGrantsResponse\"\x12\x82\xd3\xe4\x93\x02\f\x12\n" +
 	"/v1/grants\x12\x89\x01\n" +
 	"\bEndGrant\x12\".streamgate.api.v1.EndGrantRequest\x1a\x16.google.protobuf.Empty\"A\x8a\xe7\x18\x1c\x12\x1aThe grant no longer works.\x82\xd3\xe4\x93\x02\x1b*\x19/v1/grants/{kind}/{grant}\x12\x9d\x01\n" +
-	"\fConfirmGrant\x12&.streamgate.api.v1.ConfirmGrantRequest\x1a\x16.google.protobuf.Empty\"M\x8a\xe7\x18 \x12\x1eThe grant is now the caller's.\x82\xd3\xe4\x93\x02#\"!/v1/grants/{kind}/{grant}:confirm\x12}\n" +
+	"\fConfirmGrant\x12&.streamgate.api.v1.ConfirmGrantRequest\x1a\x16.google.protobuf.Empty\"M\x8a\xe7\x18 \x12\x1eThe grant is now the caller's.\x82\xd3\xe4\x93\x02#\"!/v1/grants/{kind}/{grant}:confirm\x12\x88\x01\n" +
+	"\n" +
+	"AdoptGrant\x12$.streamgate.api.v1.AdoptGrantRequest\x1a%.streamgate.api.v1.AdoptGrantResponse\"-\x8a\xe7\x18\x02 \x01\x82\xd3\xe4\x93\x02!\"\x1f/v1/grants/{kind}/{grant}:adopt\x12}\n" +
 	"\fRevokeGrants\x12&.streamgate.api.v1.RevokeGrantsRequest\x1a'.streamgate.api.v1.RevokeGrantsResponse\"\x1c\x82\xd3\xe4\x93\x02\x16:\x01*\"\x11/v1/grants:revoke\x1a\n" +
 	"\x8a\xe7\x18\x06grantsB@Z>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
 
@@ -600,38 +740,42 @@ func file_streamgate_api_v1_grant_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_grant_proto_rawDescData
 }
 
-var file_streamgate_api_v1_grant_proto_msgTypes = make([]protoimpl.MessageInfo, 7)
+var file_streamgate_api_v1_grant_proto_msgTypes = make([]protoimpl.MessageInfo, 9)
 var file_streamgate_api_v1_grant_proto_goTypes = []any{
 	(*Grant)(nil),                 // 0: streamgate.api.v1.Grant
 	(*ListGrantsRequest)(nil),     // 1: streamgate.api.v1.ListGrantsRequest
 	(*ListGrantsResponse)(nil),    // 2: streamgate.api.v1.ListGrantsResponse
 	(*EndGrantRequest)(nil),       // 3: streamgate.api.v1.EndGrantRequest
 	(*ConfirmGrantRequest)(nil),   // 4: streamgate.api.v1.ConfirmGrantRequest
-	(*RevokeGrantsRequest)(nil),   // 5: streamgate.api.v1.RevokeGrantsRequest
-	(*RevokeGrantsResponse)(nil),  // 6: streamgate.api.v1.RevokeGrantsResponse
-	(*timestamppb.Timestamp)(nil), // 7: google.protobuf.Timestamp
-	(*fieldmaskpb.FieldMask)(nil), // 8: google.protobuf.FieldMask
-	(*emptypb.Empty)(nil),         // 9: google.protobuf.Empty
+	(*AdoptGrantRequest)(nil),     // 5: streamgate.api.v1.AdoptGrantRequest
+	(*AdoptGrantResponse)(nil),    // 6: streamgate.api.v1.AdoptGrantResponse
+	(*RevokeGrantsRequest)(nil),   // 7: streamgate.api.v1.RevokeGrantsRequest
+	(*RevokeGrantsResponse)(nil),  // 8: streamgate.api.v1.RevokeGrantsResponse
+	(*timestamppb.Timestamp)(nil), // 9: google.protobuf.Timestamp
+	(*fieldmaskpb.FieldMask)(nil), // 10: google.protobuf.FieldMask
+	(*emptypb.Empty)(nil),         // 11: google.protobuf.Empty
 }
 var file_streamgate_api_v1_grant_proto_depIdxs = []int32{
-	7, // 0: streamgate.api.v1.Grant.created_at:type_name -> google.protobuf.Timestamp
-	7, // 1: streamgate.api.v1.Grant.expires_at:type_name -> google.protobuf.Timestamp
-	8, // 2: streamgate.api.v1.ListGrantsRequest.fields:type_name -> google.protobuf.FieldMask
-	0, // 3: streamgate.api.v1.ListGrantsResponse.grants:type_name -> streamgate.api.v1.Grant
-	0, // 4: streamgate.api.v1.RevokeGrantsResponse.ended:type_name -> streamgate.api.v1.Grant
-	1, // 5: streamgate.api.v1.GrantService.ListGrants:input_type -> streamgate.api.v1.ListGrantsRequest
-	3, // 6: streamgate.api.v1.GrantService.EndGrant:input_type -> streamgate.api.v1.EndGrantRequest
-	4, // 7: streamgate.api.v1.GrantService.ConfirmGrant:input_type -> streamgate.api.v1.ConfirmGrantRequest
-	5, // 8: streamgate.api.v1.GrantService.RevokeGrants:input_type -> streamgate.api.v1.RevokeGrantsRequest
-	2, // 9: streamgate.api.v1.GrantService.ListGrants:output_type -> streamgate.api.v1.ListGrantsResponse
-	9, // 10: streamgate.api.v1.GrantService.EndGrant:output_type -> google.protobuf.Empty
-	9, // 11: streamgate.api.v1.GrantService.ConfirmGrant:output_type -> google.protobuf.Empty
-	6, // 12: streamgate.api.v1.GrantService.RevokeGrants:output_type -> streamgate.api.v1.RevokeGrantsResponse
-	9, // [9:13] is the sub-list for method output_type
-	5, // [5:9] is the sub-list for method input_type
-	5, // [5:5] is the sub-list for extension type_name
-	5, // [5:5] is the sub-list for extension extendee
-	0, // [0:5] is the sub-list for field type_name
+	9,  // 0: streamgate.api.v1.Grant.created_at:type_name -> google.protobuf.Timestamp
+	9,  // 1: streamgate.api.v1.Grant.expires_at:type_name -> google.protobuf.Timestamp
+	10, // 2: streamgate.api.v1.ListGrantsRequest.fields:type_name -> google.protobuf.FieldMask
+	0,  // 3: streamgate.api.v1.ListGrantsResponse.grants:type_name -> streamgate.api.v1.Grant
+	0,  // 4: streamgate.api.v1.RevokeGrantsResponse.ended:type_name -> streamgate.api.v1.Grant
+	1,  // 5: streamgate.api.v1.GrantService.ListGrants:input_type -> streamgate.api.v1.ListGrantsRequest
+	3,  // 6: streamgate.api.v1.GrantService.EndGrant:input_type -> streamgate.api.v1.EndGrantRequest
+	4,  // 7: streamgate.api.v1.GrantService.ConfirmGrant:input_type -> streamgate.api.v1.ConfirmGrantRequest
+	5,  // 8: streamgate.api.v1.GrantService.AdoptGrant:input_type -> streamgate.api.v1.AdoptGrantRequest
+	7,  // 9: streamgate.api.v1.GrantService.RevokeGrants:input_type -> streamgate.api.v1.RevokeGrantsRequest
+	2,  // 10: streamgate.api.v1.GrantService.ListGrants:output_type -> streamgate.api.v1.ListGrantsResponse
+	11, // 11: streamgate.api.v1.GrantService.EndGrant:output_type -> google.protobuf.Empty
+	11, // 12: streamgate.api.v1.GrantService.ConfirmGrant:output_type -> google.protobuf.Empty
+	6,  // 13: streamgate.api.v1.GrantService.AdoptGrant:output_type -> streamgate.api.v1.AdoptGrantResponse
+	8,  // 14: streamgate.api.v1.GrantService.RevokeGrants:output_type -> streamgate.api.v1.RevokeGrantsResponse
+	10, // [10:15] is the sub-list for method output_type
+	5,  // [5:10] is the sub-list for method input_type
+	5,  // [5:5] is the sub-list for extension type_name
+	5,  // [5:5] is the sub-list for extension extendee
+	0,  // [0:5] is the sub-list for field type_name
 }
 
 func init() { file_streamgate_api_v1_grant_proto_init() }
@@ -642,13 +786,14 @@ func file_streamgate_api_v1_grant_proto_init() {
 	file_streamgate_api_v1_options_proto_init()
 	file_streamgate_api_v1_grant_proto_msgTypes[0].OneofWrappers = []any{}
 	file_streamgate_api_v1_grant_proto_msgTypes[2].OneofWrappers = []any{}
+	file_streamgate_api_v1_grant_proto_msgTypes[6].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_grant_proto_rawDesc), len(file_streamgate_api_v1_grant_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   7,
+			NumMessages:   9,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

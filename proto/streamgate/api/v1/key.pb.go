@@ -44,9 +44,11 @@ type Key struct {
 	LastUsedAt *timestamppb.Timestamp `protobuf:"bytes,9,opt,name=last_used_at,json=lastUsedAt,proto3" json:"last_used_at,omitempty"`
 	// The site whose viewers the key acts for.
 	Site *string `protobuf:"bytes,10,opt,name=site,proto3,oneof" json:"site,omitempty"`
-	// True if it cannot invite people or nodes, or create keys or webhooks, because
-	// whoever made it was removed, demoted or revoked.
-	Restricted    *bool `protobuf:"varint,11,opt,name=restricted,proto3,oneof" json:"restricted,omitempty"`
+	// Never set: see suspended.
+	Restricted *bool `protobuf:"varint,11,opt,name=restricted,proto3,oneof" json:"restricted,omitempty"`
+	// True if it does not work, because whoever made it was removed or revoked, or has none of its scopes left. An owner
+	// can adopt it.
+	Suspended     *bool `protobuf:"varint,12,opt,name=suspended,proto3,oneof" json:"suspended,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -154,6 +156,13 @@ func (x *Key) GetSite() string {
 func (x *Key) GetRestricted() bool {
 	if x != nil && x.Restricted != nil {
 		return *x.Restricted
+	}
+	return false
+}
+
+func (x *Key) GetSuspended() bool {
+	if x != nil && x.Suspended != nil {
+		return *x.Suspended
 	}
 	return false
 }
@@ -399,7 +408,7 @@ var File_streamgate_api_v1_key_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_key_proto_rawDesc = "" +
 	"\n" +
-	"\x1bstreamgate/api/v1/key.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xc3\x03\n" +
+	"\x1bstreamgate/api/v1/key.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xf4\x03\n" +
 	"\x03Key\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x1b\n" +
@@ -419,10 +428,13 @@ const file_streamgate_api_v1_key_proto_rawDesc = "" +
 	" \x01(\tH\x01R\x04site\x88\x01\x01\x12#\n" +
 	"\n" +
 	"restricted\x18\v \x01(\bH\x02R\n" +
-	"restricted\x88\x01\x01B\t\n" +
+	"restricted\x88\x01\x01\x12!\n" +
+	"\tsuspended\x18\f \x01(\bH\x03R\tsuspended\x88\x01\x01B\t\n" +
 	"\a_secretB\a\n" +
 	"\x05_siteB\r\n" +
-	"\v_restricted\"\xb0\x01\n" +
+	"\v_restrictedB\f\n" +
+	"\n" +
+	"_suspended\"\xb0\x01\n" +
 	"\x0fListKeysRequest\x12+\n" +
 	"\tpage_size\x18\x01 \x01(\x05B\x0e\x8a\xe7\x18\n" +
 	"\n" +
@@ -454,8 +466,8 @@ const file_streamgate_api_v1_key_proto_rawDesc = "" +
 	"\x12\b/v1/keys\x12\x80\x01\n" +
 	"\tCreateKey\x12#.streamgate.api.v1.CreateKeyRequest\x1a\x16.streamgate.api.v1.Key\"6\x8a\xe7\x18\x1f\b\xc9\x01\x12\x18The key with its secret. \x01\x82\xd3\xe4\x93\x02\r:\x01*\"\b/v1/keys\x12\xa1\x01\n" +
 	"\x06EndKey\x12 .streamgate.api.v1.EndKeyRequest\x1a\x16.google.protobuf.Empty\"]\x8a\xe7\x18C\x12\x18The key no longer works.*'\n" +
-	"\x04Link\x12\x1fURL of the list of what remains\x82\xd3\xe4\x93\x02\x10*\x0e/v1/keys/{key}\x1a\b\x8a\xe7\x18\x04keysB\xf8\x01\x8a\xe7\x18\xb3\x01\n" +
-	"\x05Scope\x12*A scope that ends in :write includes :read\x1a~\x12|videos:read videos:write sessions:read people:read people:write nodes:read nodes:write audit:read viewers:read viewers:writeZ>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
+	"\x04Link\x12\x1fURL of the list of what remains\x82\xd3\xe4\x93\x02\x10*\x0e/v1/keys/{key}\x1a\b\x8a\xe7\x18\x04keysB\x87\x02\x8a\xe7\x18\xc2\x01\n" +
+	"\x05Scope\x12*A scope that ends in :write includes :read\x1a\x8c\x01\x12\x89\x01videos:read videos:write orders:write sessions:read people:read people:write nodes:read nodes:write audit:read viewers:read viewers:writeZ>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
 
 var (
 	file_streamgate_api_v1_key_proto_rawDescOnce sync.Once

@@ -47,8 +47,10 @@ type Webhook struct {
 	ExpiresAt *timestamppb.Timestamp `protobuf:"bytes,11,opt,name=expires_at,json=expiresAt,proto3,oneof" json:"expires_at,omitempty"`
 	// Until when requests are also signed with the previous secret.
 	PreviousSecretExpiresAt *timestamppb.Timestamp `protobuf:"bytes,12,opt,name=previous_secret_expires_at,json=previousSecretExpiresAt,proto3,oneof" json:"previous_secret_expires_at,omitempty"`
-	unknownFields           protoimpl.UnknownFields
-	sizeCache               protoimpl.SizeCache
+	// True if it gets no events, because the member behind it was removed or may no longer read them. An owner can adopt it.
+	Suspended     *bool `protobuf:"varint,13,opt,name=suspended,proto3,oneof" json:"suspended,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Webhook) Reset() {
@@ -163,6 +165,13 @@ func (x *Webhook) GetPreviousSecretExpiresAt() *timestamppb.Timestamp {
 		return x.PreviousSecretExpiresAt
 	}
 	return nil
+}
+
+func (x *Webhook) GetSuspended() bool {
+	if x != nil && x.Suspended != nil {
+		return *x.Suspended
+	}
+	return false
 }
 
 // An event that was sent to a webhook.
@@ -987,7 +996,7 @@ var File_streamgate_api_v1_webhook_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_webhook_proto_rawDesc = "" +
 	"\n" +
-	"\x1fstreamgate/api/v1/webhook.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xd7\x04\n" +
+	"\x1fstreamgate/api/v1/webhook.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\x88\x05\n" +
 	"\aWebhook\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x1b\n" +
 	"\x03url\x18\x02 \x01(\tB\t\x8a\xe7\x18\x05\x1a\x03uriR\x03url\x12%\n" +
@@ -1006,13 +1015,16 @@ const file_streamgate_api_v1_webhook_proto_rawDesc = "" +
 	" \x01(\tH\x03R\tcreatedBy\x88\x01\x01\x12>\n" +
 	"\n" +
 	"expires_at\x18\v \x01(\v2\x1a.google.protobuf.TimestampH\x04R\texpiresAt\x88\x01\x01\x12\\\n" +
-	"\x1aprevious_secret_expires_at\x18\f \x01(\v2\x1a.google.protobuf.TimestampH\x05R\x17previousSecretExpiresAt\x88\x01\x01B\x0e\n" +
+	"\x1aprevious_secret_expires_at\x18\f \x01(\v2\x1a.google.protobuf.TimestampH\x05R\x17previousSecretExpiresAt\x88\x01\x01\x12!\n" +
+	"\tsuspended\x18\r \x01(\bH\x06R\tsuspended\x88\x01\x01B\x0e\n" +
 	"\f_descriptionB\t\n" +
 	"\a_reasonB\t\n" +
 	"\a_secretB\r\n" +
 	"\v_created_byB\r\n" +
 	"\v_expires_atB\x1d\n" +
-	"\x1b_previous_secret_expires_at\"\xec\x03\n" +
+	"\x1b_previous_secret_expires_atB\f\n" +
+	"\n" +
+	"_suspended\"\xec\x03\n" +
 	"\bDelivery\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04type\x18\x02 \x01(\tR\x04type\x12\x19\n" +

@@ -18,10 +18,10 @@ export interface Key {
   site?: string;
   expires_at?: string | null;
   last_used_at?: string | null;
-  restricted?: boolean;
 }
 
-const scopes = ['videos:read', 'videos:write', 'sessions:read', 'people:read', 'people:write', 'nodes:read', 'nodes:write', 'audit:read', 'viewers:read', 'viewers:write'];
+const scopes = ['videos:read', 'videos:write', 'orders:write', 'sessions:read', 'people:read', 'people:write', 'nodes:read', 'nodes:write',
+  'audit:read', 'viewers:read', 'viewers:write'];
 
 /** What a scope allows, after "may". */
 function can(scope: string): string {
@@ -30,6 +30,8 @@ function can(scope: string): string {
       return t('see videos');
     case 'videos:write':
       return t('change videos');
+    case 'orders:write':
+      return t('create, renew and cancel the orders of your shop');
     case 'sessions:read':
       return t('see who watches');
     case 'people:read':
@@ -81,7 +83,7 @@ export function Keys({ may, keys, creator, ended, children }: { may: boolean; ke
           <div class="sheet">
             {all.map((k) => (
               <article class="entry" key={k.id}>
-                <div><h3>{k.name}{k.test && <span class="soft"> ({t('for tests')})</span>}</h3><p>{t('May {what}', { what: list(k.scopes.map(can)) })}{k.site && ` (${k.site})`}</p><p class="note">{k.last_used_at ? t('Used {when}', { when: relative(k.last_used_at) }) : t('Never used')}</p>{creator(k.id)}{k.restricted && <p class="note">{t('Restricted, because its creator was removed, demoted or revoked. It keeps working, but cannot invite anybody or create keys or webhooks. Revoke it if its holder should not have this access.')}</p>}</div>
+                <div><h3>{k.name}{k.test && <span class="soft"> ({t('for tests')})</span>}</h3><p>{t('May {what}', { what: list(k.scopes.map(can)) })}{k.site && ` (${k.site})`}</p><p class="note">{k.last_used_at ? t('Used {when}', { when: relative(k.last_used_at) }) : t('Never used')}</p>{creator(k.id)}</div>
                 <p>{k.expires_at ? t('Expires {day}', { day: day(k.expires_at) }) : t('Does not expire')}</p>
                 {may && <ConfirmButton label={t('Revoke')} question={t('Revoke “{name}”? Programs that use it stop working.', { name: k.name })} yes={t('Revoke key')} does={() => end(k)} />}
               </article>

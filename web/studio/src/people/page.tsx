@@ -6,7 +6,7 @@ import { call } from '../api';
 import { Skeleton, Copy, Failed, Fault, Confirm, ConfirmButton } from '../ui/bits';
 import { relative } from '../format';
 import { t } from '../lang';
-import { CreatedBy, LinksAndSessions, type Maker, MoneyGrants, useCreators } from './grants';
+import { type Adopted, CreatedBy, LinksAndSessions, type Maker, MoneyGrants, NewSecret, useCreators, WillBeSuspended } from './grants';
 import { type Key, Keys } from './keys';
 import { useLeftBehind } from './leftbehind';
 import { Recovery } from './recovery';
@@ -56,14 +56,11 @@ function roleName(role: string): string {
 }
 
 const removalQuestion = (name: string): string =>
-  t(
-    'Remove {name}? They lose access at once, and their invitations and links end. Their keys, webhooks and sales keep working until you revoke them.',
-    { name },
-  );
+  t('Remove {name}? They lose access at once, also through their keys and webhooks. Sales and customers’ links keep working.', { name });
 
 function roleQuestion(name: string, role: string): string {
   if (role === 'owner') return t('Make {name} an owner? Owners can do everything, including removing you.', { name });
-  return t('Change the role of {name} to “{role}”? Any of their invitations and links that this role cannot create end for good. Their keys and webhooks keep working.', { name, role: roleName(role) });
+  return t('Change the role of {name} to “{role}”? Their keys, webhooks, invitations and links are limited to what this role may do.', { name, role: roleName(role) });
 }
 
 /** How a member signs in. Those without a wallet have the zero address. */
@@ -79,7 +76,7 @@ function waysOf({ wallet, passkeys, sso, sso_account: account }: Member, provide
 
 const whenDisabled = ({ name }: Provider): string =>
   t(
-    'Whoever is disabled at {name} is signed out within eight hours. Their keys, invitations and other grants keep working until you revoke them here.',
+    'Whoever is disabled at {name} is signed out within eight hours. Their keys, invitations and other grants keep working until you remove them here.',
     { name },
   );
 
@@ -99,11 +96,10 @@ export function People({ me }: { me: Me }): JSX.Element {
     setMaker(of);
     setSection(at);
   };
-  const keyCreator = useCreators('key', keys.data, show('keys'));
-  const hookCreator = useCreators('webhook', hooks.data, show('webhooks'));
+  const [adoption, setAdoption] = useState<Adopted>();
+  const [leaving, setLeaving] = useState<string>(); // the member whose removal is not confirmed yet
   const provider = useProvider();
   const leftBehind = useLeftBehind(keys.data);
-  if (members.error && !members.data) return <Failed error={members.error} again={members.reload} />;
   // A removal or demotion can change every list of the page.
   const changed = (): void => {
     for (const list of [members, invitations, keys, hooks]) list.reload();
@@ -114,11 +110,19 @@ export function People({ me }: { me: Me }): JSX.Element {
     if (of) show('people')(of);
   }).then(changed);
   const makerOf = (m: Member): Maker => ({ actor: `member:${m.id}`, name: m.name || short(m.wallet) });
-  const shared = { may, version, changed, actor: me.id ? `member:${me.id}` : 'admin' };
+  const adopted = (grant: Adopted): void => {
+    setAdoption(grant);
+    changed();
+  };
+  const shared = { may, version, changed, adopted, actor: me.id ? `member:${me.id}` : 'admin' };
+  const keyCreator = useCreators('key', keys.data, show('keys'), shared);
+  const hookCreator = useCreators('webhook', hooks.data, show('webhooks'), shared);
+  if (members.error && !members.data) return <Failed error={members.error} again={members.reload} />;
   const created = (at: Section): JSX.Element | undefined => (maker && at === section ? <CreatedBy key={maker.actor} maker={maker} close={() => setMaker(undefined)} {...shared} /> : undefined);
   return (
     <>
       <div class="head"><div><h1>{t('People and programs')}</h1><p>{t('Who may do what in this studio. Viewers are not here: their pass is their key.')}</p></div></div>
+      {adoption && <NewSecret {...adoption} />}
       <section class="topic">
         <div>
           <h2>{t('People')}</h2>
@@ -145,9 +149,12 @@ export function People({ me }: { me: Me }): JSX.Element {
                   {may && m.id !== me.id
                     ? <select aria-label={t('Role of {name}', { name: m.name || short(m.wallet) })} value={role?.of === m.id ? role.to : m.role} onChange={(e) => setRole({ of: m.id, to: e.currentTarget.value })}>{roles.map((r) => <option key={r} value={r}>{roleName(r)}</option>)}</select>
                     : <p>{roleName(m.role)}</p>}
-                  {may && m.id !== me.id && (
-                    <ConfirmButton class="plain" label={t('Remove')} question={removalQuestion(makerOf(m).name)} yes={t('Remove')}
-                      does={() => change('DELETE', `/v1/members/${m.id}`, undefined, makerOf(m))} />
+                  {may && m.id !== me.id && leaving !== m.id && <button type="button" class="plain" onClick={() => setLeaving(m.id)}>{t('Remove')}</button>}
+                  {leaving === m.id && (
+                    <Confirm question={removalQuestion(makerOf(m).name)} yes={t('Remove')} close={() => setLeaving(undefined)}
+                      does={() => change('DELETE', `/v1/members/${m.id}`, undefined, makerOf(m))}>
+                      <WillBeSuspended {...makerOf(m)} />
+                    </Confirm>
                   )}
                   {may && m.id !== me.id && <div class="recovery"><Recovery id={m.id} name={m.name} usesSSO={!!m.sso || !!provider?.required} changed={changed} /></div>}
                   {role?.of === m.id && role.to === 'owner' && m.role !== 'owner' && <Vouching />}
