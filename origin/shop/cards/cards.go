@@ -117,7 +117,7 @@ type Service struct {
 	requests       map[string]Request     // from the form, which wait
 	noticedAt      map[string]time.Time   // when an order last had a notice
 
-	sold map[model.Address]bool // the collections that have orders
+	sold map[model.Address]bool // the collections that have prices or orders
 	gaps gaps
 
 	// By Stripe's clock: when this process first read the account's events, and when another leader last began a checkout.

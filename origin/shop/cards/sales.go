@@ -251,6 +251,7 @@ func (s *Service) storeSale(sale Sale) error {
 
 // keepSale needs s.mu.
 func (s *Service) keepSale(sale Sale) {
+	s.sold[sale.Contract] = true
 	s.sales[sale.ID] = sale
 	s.hasMemberships = s.hasMemberships || sale.Every != ""
 }
