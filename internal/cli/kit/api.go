@@ -66,7 +66,8 @@ func (a *API) With(do func(*client.Client) error) error {
 	}
 	defer c.CloseIdle()
 	if err = do(c); fault.KindOf(err) == fault.Unauthorized {
-		return fault.New("internal/cli/kit.With", fault.Unauthorized, "missing or wrong API token: set --token-file or STREAMGATE_TOKEN to a valid one")
+		return fault.New("internal/cli/kit.With", fault.Unauthorized,
+			"missing or wrong API token: set --token-file or STREAMGATE_TOKEN to a valid one. If a key is suspended, an owner can adopt it: streamgate grant adopt")
 	}
 	if _, unreachable := errors.AsType[*client.UnreachableError](err); unreachable && a.Server == "" {
 		a.explainDefaultServer()
