@@ -47,7 +47,7 @@ func TestExistingPassesJoinAnAccountOnlyByChoice(t *testing.T) {
 	if all := p.passes.Accounts.In(ida.Wallet); len(all) != 0 || p.passes.Accounts.AreUsedBy(off) {
 		t.Fatalf("%+v", all)
 	}
-	if err := p.passes.Claims.Claim(p.openLink(off, "1002").Secret, ida, anyMaker); fault.FieldOf(err) != "/deliver" {
+	if err := p.passes.Claims.Claim(p.openLink(off, "1002").Secret, ida); fault.FieldOf(err) != "/deliver" {
 		t.Errorf("a pass without email login: %v", err)
 	}
 
@@ -81,7 +81,7 @@ func TestPassLeavesAnAccountOnlyWithANotice(t *testing.T) {
 	w, ida, wallet := newPaying(t), newAccount(buyer), model.Wallet{7}
 	p := w.start(immortal)
 	course := p.withEmailLogin(p.collection(passes.NewCollection{Name: "Course"}))
-	succeed(t, p.passes.Claims.Claim(p.openLink(course, "1001").Secret, ida, anyMaker))
+	succeed(t, p.passes.Claims.Claim(p.openLink(course, "1001").Secret, ida))
 	_, err := p.passes.Checkouts.Fulfil(course, passes.Paid{NewOrder: passes.NewOrder{ID: "1002"}, To: ida, NoResale: true})
 	succeed(t, err)
 	o, bound := p.awaitOrder(course, "1001", passes.OrderClaimed), p.awaitOrder(course, "1002", passes.OrderClaimed)
@@ -133,7 +133,7 @@ func TestReplacedLinkRescuesAPassFromAStolenMailbox(t *testing.T) {
 		t.Errorf("the thief moves it: %v", err)
 	}
 
-	succeed(t, p.passes.Claims.Claim(replaced.Secret, fresh, anyMaker))
+	succeed(t, p.passes.Claims.Claim(replaced.Secret, fresh))
 	p.wantOwner(course, buyer, fresh.Wallet)
 	own := p.passes.Accounts.In(fresh.Wallet)
 	if len(own) != 1 || own[0].Secret != replaced.Secret || len(p.passes.Buyers.PurchasesOf(buyer))+len(p.passes.Accounts.In(stolen.Wallet)) != 0 {

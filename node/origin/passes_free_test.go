@@ -104,7 +104,7 @@ func TestFreeOrderFailsQuietlyIfAWalletTakesTheLastPass(t *testing.T) {
 	secret, err := p.askForFree(sale, key, "")
 	succeed(t, err)
 	p.awaitLink(secret, passes.OrderFailed)
-	if p.passes.Claims.Claim(secret, passes.Recipient{Wallet: key.Account()}, anyMaker) == nil || w.passesOf(contract, key.Account()) != 0 {
+	if p.passes.Claims.Claim(secret, passes.Recipient{Wallet: key.Account()}) == nil || w.passesOf(contract, key.Account()) != 0 {
 		t.Error("the link of the failed order gives a pass")
 	}
 	w.wantEvents(model.PassFailed, 0)
@@ -165,7 +165,7 @@ func TestLinkSuggestsThePasskeyOfTheSameEmailAddress(t *testing.T) {
 	for i, id := range []string{"ada@yard.example", "lost@yard.example", "erased@yard.example", "1042"} {
 		credentials[id] = passes.Credential{Key: passkeytest.New().Key, ID: fmt.Sprint("aWQ", i)}
 		to := passes.Recipient{Wallet: credentials[id].Key.Account(), Passkey: credentials[id]}
-		succeed(t, p.passes.Claims.Claim(p.link(course, id).Secret, to, anyMaker))
+		succeed(t, p.passes.Claims.Claim(p.link(course, id).Secret, to))
 		p.awaitOrder(course, id, passes.OrderClaimed)
 	}
 	_, err := p.passes.Orders.Replace(course, account.Maker{}, "lost@yard.example")

@@ -29,7 +29,7 @@ func TestRefundedOrderGetsANewPassThatASecondRefundTakesBack(t *testing.T) {
 	if second.State != passes.OrderOpen || second.Token == first.Token || again().Secret != second.Secret {
 		t.Fatalf("%+v after %+v", second, first)
 	}
-	if err := p.passes.Claims.Claim(first.Secret, passes.Recipient{Wallet: buyer}, anyMaker); fault.KindOf(err) != fault.NotFound {
+	if err := p.passes.Claims.Claim(first.Secret, passes.Recipient{Wallet: buyer}); fault.KindOf(err) != fault.NotFound {
 		t.Errorf("the first link: %v", err)
 	}
 	p.stop()
@@ -83,7 +83,7 @@ func TestSaleRefusesAnAddressThatCouldNotCollect(t *testing.T) {
 	p := newPaying(t).start(immortal)
 	trial, course := p.collection(passes.NewCollection{}), p.collection(passes.NewCollection{Lasts: month})
 	key := passes.Credential{Key: passkeytest.New().Key}
-	succeed(t, p.passes.Claims.Claim(p.link(trial, "1").Secret, passes.Recipient{Wallet: key.Key.Account(), Passkey: key}, anyMaker))
+	succeed(t, p.passes.Claims.Claim(p.link(trial, "1").Secret, passes.Recipient{Wallet: key.Key.Account(), Passkey: key}))
 	wallet := p.claim(trial, "2", model.Wallet{1, 1}).Wallet
 	for creator, want := range map[model.Address]string{
 		key.Key.Account(): "passkey", trial: "a pass or a sale", wallet: "",

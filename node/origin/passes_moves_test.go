@@ -25,7 +25,7 @@ const claimPage = "https://origin.video.example"
 func (p *process) claimWithPasskey(contract model.Address, id string, key passkeytest.Passkey) passes.Order {
 	p.t.Helper()
 	to := passes.Recipient{Wallet: key.Account(), Passkey: passes.Credential{Key: key.Key}}
-	succeed(p.t, p.passes.Claims.Claim(p.link(contract, id).Secret, to, anyMaker))
+	succeed(p.t, p.passes.Claims.Claim(p.link(contract, id).Secret, to))
 	p.await("the factory", func() bool {
 		payment, _ := p.db.Bucket("sponsor").Get(fmt.Append(nil, "payment/passkeys/", paidChain))
 		return bytes.Contains(payment, []byte("mined_at"))
@@ -129,7 +129,7 @@ func TestLostPasskeyIsReplacedByANewLink(t *testing.T) {
 	if got := p.state(contract, first.Token); got.Owner != fresh.Account() || !got.Expires.Equal(was.Expires) {
 		t.Errorf("%+v, was %+v", got, was)
 	}
-	if err := p.passes.Claims.Claim(o.Secret, passes.Recipient{Wallet: model.Wallet{6}}, anyMaker); err == nil {
+	if err := p.passes.Claims.Claim(o.Secret, passes.Recipient{Wallet: model.Wallet{6}}); err == nil {
 		t.Error("the new link worked twice")
 	}
 	succeed(t, p.passes.Claims.Move(o.Secret, signedMove(fresh, claimPage, o.MoveNonce, model.Wallet{2})))

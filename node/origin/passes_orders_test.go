@@ -16,8 +16,6 @@ import (
 
 const month = 30 * 24 * 60 * 60
 
-func anyMaker(account.Maker) bool { return true }
-
 // collection deploys a collection, and waits for it.
 func (p *process) collection(n passes.NewCollection) model.Address {
 	p.t.Helper()
@@ -63,7 +61,7 @@ func (p *process) awaitOrder(contract model.Address, id string, want passes.Orde
 // claim returns when an order is claimed, or the process is dead.
 func (p *process) claim(contract model.Address, id string, to model.Wallet) passes.Order {
 	p.t.Helper()
-	err := p.passes.Claims.Claim(p.link(contract, id).Secret, passes.Recipient{Wallet: to}, anyMaker)
+	err := p.passes.Claims.Claim(p.link(contract, id).Secret, passes.Recipient{Wallet: to})
 	p.unlessDead(err)
 	return p.awaitOrder(contract, id, passes.OrderClaimed)
 }
@@ -199,7 +197,7 @@ func TestOneOfManyWhoOpenALinkTogetherGetsThePass(t *testing.T) {
 	results := make([]error, 16)
 	for i := range results {
 		to := passes.Recipient{Wallet: model.Wallet{1, byte(i)}}
-		people.Go(func() { results[i] = p.passes.Claims.Claim(secret, to, anyMaker) })
+		people.Go(func() { results[i] = p.passes.Claims.Claim(secret, to) })
 	}
 	people.Wait()
 	p.awaitOrder(contract, "1", passes.OrderClaimed)

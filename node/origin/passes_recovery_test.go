@@ -93,7 +93,7 @@ func TestCreatorCanUndoATheftByRecovery(t *testing.T) {
 	}
 	replaced, err := p.passes.Orders.Replace(course, account.Maker{}, buyer)
 	succeed(t, err)
-	succeed(t, p.passes.Claims.Claim(replaced.Secret, toPasskey(own), anyMaker))
+	succeed(t, p.passes.Claims.Claim(replaced.Secret, toPasskey(own)))
 	p.wantOwner(course, buyer, own.Account())
 	if all, err := p.passes.Buyers.Recover(p.tokenFor(o), toPasskey(thief)); err == nil {
 		t.Errorf("the thief, who still reads her email, recovers %+v", all)

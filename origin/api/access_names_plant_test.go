@@ -9,7 +9,6 @@ import (
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/node/demo/fakestripe"
-	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
@@ -82,7 +81,7 @@ func (w *markedOrigin) markOrders() {
 	claimed := w.link(`{"order_id":"1003","name":"buyer_mark_claimed","email":"buyer_mark_mail@yard.example"}`)
 	_, secret, _ := strings.Cut(claimed.URL, "#")
 	// The route would wait for the chain.
-	must(w.t, w.claims.Claim(secret, passes.Recipient{Wallet: model.Wallet{18: 0x0b, 19: 0x0b}}, func(account.Maker) bool { return true }))
+	must(w.t, w.claims.Claim(secret, passes.Recipient{Wallet: model.Wallet{18: 0x0b, 19: 0x0b}}))
 	w.want(202, nil, "POST", crewPath+":give", `{"wallets":["`+held+`"],"names":{"`+held+`":"buyer_mark_label"}}`)
 
 	w.bodies = append(w.bodies, `{"order_id":"1001"}`, `{"order_id":"1002"}`, `{"token_id":"`+claimed.Token+`"}`,

@@ -107,7 +107,7 @@ func TestPassesInAnotherWalletDoNotPreventAPurchase(t *testing.T) {
 		link, err := w.passes.Orders.Replace(course, account.Maker{}, first.id)
 		w.must(err)
 		to := passes.Recipient{Wallet: model.Wallet{0xcc}}
-		w.must(w.passes.Claims.Claim(link.Secret, to, func(account.Maker) bool { return true }))
+		w.must(w.passes.Claims.Claim(link.Secret, to))
 		w.wait(3 * blockTime)
 
 		_, err = w.try(cards.NewCheckout{Sale: sale, To: to})

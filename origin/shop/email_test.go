@@ -152,14 +152,14 @@ func TestBuyerOfAGiftCanInsistOnOneOfHerOwn(t *testing.T) {
 	})
 }
 
-func TestLinkThatNobodyBacksDoesNotStopAPurchase(t *testing.T) {
+func TestRevokedLinkDoesNotStopAPurchase(t *testing.T) {
 	simulate(t, setup{}, func(w *world) {
-		_, err := w.passes.Orders.Links(course, account.Maker{}, passes.NewOrder{ID: ida})
+		links, err := w.passes.Orders.Links(course, account.Maker{}, passes.NewOrder{ID: ida})
 		w.must(err)
 
 		n := cards.NewCheckout{Sale: w.sell(""), To: w.signIn(ida)}
 		w.wantConflict(n, "/address")
-		n.IsBacked = func(passes.Order) bool { return false }
+		w.revoke(links[0])
 		w.want(w.boughtAs(ida, n), cards.Fulfilled, 1)
 	})
 }

@@ -164,7 +164,7 @@ func TestMemberIsNotChargedWhileHerPasskeyIsStranded(t *testing.T) {
 
 		link, err := w.passes.Orders.Replace(course, account.Maker{}, stranded.id)
 		w.must(err)
-		w.do(w.passes.Claims.Claim(link.Secret, newPasskey(), func(account.Maker) bool { return true }))
+		w.do(w.passes.Claims.Claim(link.Secret, newPasskey()))
 		w.wait(time.Minute)
 		w.skip(4 * day)
 		w.wantCharges(stranded, 2)

@@ -1,6 +1,7 @@
 package shop_test
 
 import (
+	"strconv"
 	"testing"
 	"time"
 
@@ -22,7 +23,7 @@ func (w *world) boughtLink(sale string) purchase {
 func (w *world) claimFor(p *purchase, to passes.Recipient) error {
 	p.wallet = to.Wallet
 	o, _ := w.passes.Orders.With(course, p.id)
-	err := w.passes.Claims.Claim(o.Secret, to, func(account.Maker) bool { return true })
+	err := w.passes.Claims.Claim(o.Secret, to)
 	w.wait(2 * blockTime)
 	return err
 }
@@ -117,6 +118,30 @@ func TestBoughtLinkWhosePassIsRefusedIsUnfulfilledAndRetried(t *testing.T) {
 
 		w.chain.set(func() { w.chain.refusal = nil })
 		w.wait(time.Hour + time.Minute)
+		w.want(p, cards.Fulfilled, 1)
+	})
+}
+
+func (w *world) revoke(link passes.Order) {
+	number, err := strconv.ParseInt(link.Token, 10, 64)
+	w.must(err)
+	w.must(w.passes.Orders.EndLinks(course, []int64{number}))
+}
+
+func TestRevokedReplacementLinkEndsAndItsOrderGetsANewOne(t *testing.T) {
+	simulate(t, setup{}, func(w *world) {
+		p := w.bought(w.sell(""))
+		stolen, err := w.passes.Orders.Replace(course, account.Maker{}, p.id)
+		w.must(err)
+		w.revoke(stolen)
+		if o, _ := w.passes.Orders.With(course, p.id); o.State != passes.OrderEnded || w.passes.Claims.Claim(stolen.Secret, newPasskey()) == nil {
+			w.t.Errorf("the revoked link is %s, or works", o.State)
+		}
+
+		_, err = w.passes.Orders.Links(course, account.Maker{}, passes.NewOrder{ID: p.id})
+		w.must(err)
+		w.must(w.claimFor(&p, newPasskey()))
+		w.wait(time.Minute)
 		w.want(p, cards.Fulfilled, 1)
 	})
 }

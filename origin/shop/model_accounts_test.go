@@ -7,7 +7,6 @@ import (
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/node/demo/fakestripe"
-	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/shop/cards"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
@@ -63,7 +62,7 @@ func (h *history) claimBoughtLink() (string, error) {
 		link, _ := h.passes.Orders.With(course, p.orderID)
 		p.link, p.holder = link.Secret, h.someWallet()
 		p.orders[0].deliveredAt = h.stripe.Now()
-		h.must(h.passes.Claims.Claim(p.link, passes.Recipient{Wallet: p.holder}, func(account.Maker) bool { return true }))
+		h.must(h.passes.Claims.Claim(p.link, passes.Recipient{Wallet: p.holder}))
 		h.wait(3 * blockTime)
 
 		// A backup with the unused link would hide the claim until the next renewal. An older one must not.

@@ -270,7 +270,7 @@ func (h *history) claimLink() (string, error) {
 }
 
 func (h *history) claim(p *ledgerPass) error {
-	return h.keepDecision(h.passes.Claims.Claim(p.link, passes.Recipient{Wallet: p.holder}, func(account.Maker) bool { return true }))
+	return h.keepDecision(h.passes.Claims.Claim(p.link, passes.Recipient{Wallet: p.holder}))
 }
 
 func (h *history) move(p *ledgerPass) error {

@@ -217,7 +217,7 @@ func (w *world) giveNewPass(p purchase) {
 	made, err := w.passes.Orders.Links(course, account.Maker{}, passes.NewOrder{ID: p.id, Again: true, PaidUntil: w.cards.OwedUntil(course, p.id)})
 	w.do(err)
 	w.wantAttention(p, "")
-	w.do(w.passes.Claims.Claim(made[0].Secret, passes.Recipient{Wallet: p.wallet}, func(account.Maker) bool { return true }))
+	w.do(w.passes.Claims.Claim(made[0].Secret, passes.Recipient{Wallet: p.wallet}))
 }
 
 func TestPassThatIsGivenAfterARefundOutlastsEveryLookAtTheOrder(t *testing.T) {

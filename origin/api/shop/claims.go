@@ -14,7 +14,6 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/internal/model/locale"
-	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/passes"
 )
@@ -98,7 +97,7 @@ func (s *Handlers) claim(w http.ResponseWriter, r *http.Request, in claimRequest
 	}
 
 	to.Language = languageOf(r)
-	if err := s.Passes.Claims.Claim(in.Secret, to, func(account.Maker) bool { return true }); err != nil {
+	if err := s.Passes.Claims.Claim(in.Secret, to); err != nil {
 		return err
 	}
 	return s.sendClaim(w, r, in.linkRequest)

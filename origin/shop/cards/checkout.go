@@ -78,8 +78,6 @@ type NewCheckout struct {
 	AsLink bool
 	// IsAnother says that the buyer knows of their address's pass elsewhere, which may have been a gift.
 	IsAnother bool
-	// IsBacked reports whether the maker of an unused link still backs it. Nil stands for all.
-	IsBacked func(passes.Order) bool
 
 	payer string // the address that Stripe is given for a member who is not signed in
 }

@@ -91,9 +91,7 @@ func (s *Service) ownMembership(contract model.Address, to passes.Recipient) str
 func (s *Service) checkAddress(ctx context.Context, contract model.Address, n NewCheckout, p entitlement.Purchase) error {
 	h := s.newHolder(contract)
 	for _, pass := range s.cfg.Passes.Holders.OfBuyer(n.To.Email, &contract) {
-		isUnused := pass.Phase == passes.PhaseUnclaimed
-		hasEnded := isUnused && n.IsBacked != nil && !n.IsBacked(pass.Order)
-		if pass.Wallet != n.To.Wallet && !hasEnded {
+		if pass.Wallet != n.To.Wallet {
 			h.addAlone(s.passOrderOf(pass.Order), pass)
 		}
 	}

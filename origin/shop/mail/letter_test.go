@@ -201,7 +201,7 @@ func TestEmailAboutAPassInAnAccountHasNoCryptoWord(t *testing.T) {
 	must(t, err)
 	order, key := o.orderIn("", "1", ""), passkeytest.New()
 	to := passes.Recipient{Wallet: key.Account(), Passkey: passes.Credential{Key: key.Key}, IsAccount: true}
-	must(t, o.orders.Claims.Claim(order.Secret, to, anyMaker))
+	must(t, o.orders.Claims.Claim(order.Secret, to))
 
 	must(t, o.ConfirmPayment(order, mail.Payment{At: o.now, Amount: "90 EUR", Every: "year", Price: "90 EUR"}))
 	m := o.wantNext("en", "renews every year", "/account")

@@ -300,5 +300,3 @@ func TestANewMailboxDoesNotLearnTheName(t *testing.T) {
 		}
 	}
 }
-
-func anyMaker(account.Maker) bool { return true }

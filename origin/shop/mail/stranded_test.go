@@ -16,7 +16,7 @@ import (
 func (o *origin) strand(orders ...passes.Order) {
 	key := passkeytest.New()
 	for _, order := range orders {
-		must(o.t, o.orders.Claims.Claim(order.Secret, passes.Recipient{Wallet: key.Account(), Passkey: passes.Credential{Key: key.Key}}, anyMaker))
+		must(o.t, o.orders.Claims.Claim(order.Secret, passes.Recipient{Wallet: key.Account(), Passkey: passes.Credential{Key: key.Key}}))
 	}
 
 	records := o.cfg.DB.Bucket("pass_records") // there is no chain that would mint them

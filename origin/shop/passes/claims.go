@@ -11,7 +11,6 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/account"
 )
 
 // Claims is what viewers can do with a claim link or a free sale.
@@ -85,8 +84,8 @@ func (s Claims) liveLink(secret string, to model.Wallet) (*collection, *order, e
 }
 
 // Claim uses up a link, and begins to mint or move its pass. Only the same wallet can repeat the call, which
-// retries a failed minting. valid reports whether the maker of the link still backs it.
-func (s Claims) Claim(secret string, to Recipient, valid func(account.Maker) bool) error {
+// retries a failed minting.
+func (s Claims) Claim(secret string, to Recipient) error {
 	const op = "origin/shop/passes.Claim"
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -95,7 +94,7 @@ func (s Claims) Claim(secret string, to Recipient, valid func(account.Maker) boo
 		return fault.Wrap(op, err)
 	}
 	switch p := c.passes[o.Number]; {
-	case (p == nil || o.Replacing) && (o.Ended || c.hasLapsed(o) || !valid(o.Maker)):
+	case (p == nil || o.Replacing) && (o.Ended || c.hasLapsed(o)):
 		err = fault.New(op, fault.Conflict, "this link has ended: ask its sender for a new one")
 	case o.Replacing:
 		err = s.startMove(c, *o, to)

@@ -101,6 +101,9 @@ func (c *collection) view(o *order) Order {
 	if status.Phase == PhaseReplacing {
 		out.Wallet = model.Wallet{}
 	}
+	if status.Phase == PhaseReplacing && o.Ended {
+		out.State = OrderEnded
+	}
 	out.InAccount = c.accounts[out.Wallet]
 
 	if p := c.passes[o.Number]; p == nil {

@@ -103,13 +103,15 @@ func (s Orders) Links(contract model.Address, by account.Maker, wanted ...NewOrd
 		}
 
 		changed := c.setTerms(&o, n, known)
-		wasRevoked := o.Ended && c.passes[o.Number] == nil
+		wasRevoked := o.Ended && (c.passes[o.Number] == nil || o.Replacing)
 		if !known || wasRevoked {
 			o.Maker = by
 			o.Ended = false
 			o.nextLink()
 			changed = true
-			opened++
+			if !o.Replacing {
+				opened++
+			}
 		}
 		if changed {
 			changes = append(changes, append(records, &o))
@@ -249,7 +251,7 @@ func (s Orders) EndLinks(contract model.Address, numbers []int64) error {
 	for _, n := range numbers {
 		if was := c.reserved[n]; was != nil && (c.passes[n] == nil || was.Replacing) {
 			o := *was
-			o.Ended, o.Replacing = !o.Replacing, false
+			o.Ended = true
 			ended = append(ended, &o)
 		}
 	}
@@ -276,8 +278,9 @@ func (s Orders) Replace(contract model.Address, by account.Maker, id string) (Or
 	case err != nil:
 	case !known:
 		err = fault.At(op, fault.NotFound, "/order_id", "no such order")
-	case state == OrderClaimed || state == OrderOpen:
+	case state == OrderClaimed || state == OrderOpen || (state == OrderEnded && o.Replacing):
 		o.Maker = by
+		o.Ended = false
 		o.Replacing = c.passes[o.Number] != nil
 		o.nextLink()
 		o.Withheld = true

@@ -25,7 +25,7 @@ func TestLinkLapsesWithItsPaidPeriodUntilAListExtendsThat(t *testing.T) {
 		}
 		secret := list().Secret
 		claim := func() error {
-			return s.Claims.Claim(secret, passes.Recipient{Wallet: model.Wallet{1}}, func(account.Maker) bool { return true })
+			return s.Claims.Claim(secret, passes.Recipient{Wallet: model.Wallet{1}})
 		}
 		time.Sleep(2 * time.Hour)
 		if _, o, _ := s.Claims.Look(t.Context(), secret); o.State != passes.OrderEnded || fault.KindOf(claim()) != fault.Conflict {
@@ -52,7 +52,7 @@ func TestWatchersAreToldTheIDsOfUnclaimedLinksToo(t *testing.T) {
 		}
 		before := s.Collections.KnownTokens(made.Chain)
 
-		err = s.Claims.Claim(links[0].Secret, passes.Recipient{Wallet: model.Wallet{1}}, func(account.Maker) bool { return true })
+		err = s.Claims.Claim(links[0].Secret, passes.Recipient{Wallet: model.Wallet{1}})
 		held := s.Holders.In(made.Contract, model.Wallet{1})
 		if err != nil || len(held) != 1 {
 			t.Fatalf("%+v, %v", held, err)

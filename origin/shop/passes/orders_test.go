@@ -20,7 +20,7 @@ func TestClaimsKeepToTheirShareOfTheDailyLimit(t *testing.T) {
 		for _, w := range crowd(0, 30) {
 			links, err := s.Orders.Links(made.Contract, account.Maker{}, passes.NewOrder{ID: w.String()})
 			if err == nil {
-				err = s.Claims.Claim(links[0].Secret, passes.Recipient{Wallet: w}, func(account.Maker) bool { return true })
+				err = s.Claims.Claim(links[0].Secret, passes.Recipient{Wallet: w})
 			}
 			if err != nil {
 				t.Fatal(err)

@@ -36,7 +36,7 @@ func actAtRandom(ctx context.Context, r *rand.Rand, s *passes.Service, contract 
 	case 6:
 		_ = s.Holders.TakeBack(ctx, contract, r.Int64N(8), model.Wallet{})
 	default:
-		_ = s.Claims.Claim(order.Secret, to, func(account.Maker) bool { return true })
+		_ = s.Claims.Claim(order.Secret, to)
 	}
 }
 

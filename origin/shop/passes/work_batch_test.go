@@ -68,7 +68,7 @@ func claimAll(t *testing.T, s *passes.Service, contract model.Address, n int) (w
 	for i, wallet := range crowd(0, n) {
 		made, err := s.Orders.Links(contract, account.Maker{}, passes.NewOrder{ID: fmt.Sprint(i)})
 		if err == nil {
-			err = s.Claims.Claim(made[0].Secret, passes.Recipient{Wallet: wallet}, func(account.Maker) bool { return true })
+			err = s.Claims.Claim(made[0].Secret, passes.Recipient{Wallet: wallet})
 		}
 		if err != nil {
 			t.Fatal(err)
