@@ -178,3 +178,15 @@ func TestTokenFileIsReadOnceForSeveralCalls(t *testing.T) {
 		t.Errorf("%d %s, with the tokens %q", code, errs, sent)
 	}
 }
+
+func TestCancellingAnUnknownOrderFails(t *testing.T) {
+	unknown := func(w http.ResponseWriter, _ *http.Request) {
+		_, _ = w.Write([]byte(`{"state":"cancelled","unknown":true}`))
+	}
+	for _, args := range []string{"passes cancel 0x1 10O1", "passes cancel 0x1 10O1 --json"} {
+		code, _, errs := callWith(t, nil, unknown, strings.Fields(args)...)
+		if code == 0 || !strings.Contains(errs, "no pass was taken back") {
+			t.Errorf("%s: exit %d: %s", args, code, errs)
+		}
+	}
+}

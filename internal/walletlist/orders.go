@@ -30,6 +30,8 @@ type Order struct {
 	OtherIDs []string `json:"-"`
 	// ByBuyer is set if any order with the same email address stands for this one.
 	ByBuyer bool `json:"-"`
+	// Refunded is set in Orders.Unpaid if all the money went back.
+	Refunded bool `json:"-"`
 }
 
 // Who names the order and its buyer for people.
@@ -53,7 +55,8 @@ type Orders struct {
 	Statuses []Value         `json:"statuses"`
 	Products []Value         `json:"products"`
 
-	// Unpaid are the rows that their status has left out, unless their buyer has another row that counts.
+	// Unpaid are the rows that their status has left out, unless their order has another row that counts. The same
+	// goes for their buyer, except for refunded rows.
 	Unpaid []Order `json:"-"`
 }
 

@@ -47,6 +47,7 @@ func applyRefunds(entries []entry) {
 		if found.status.Verdict != shop.Unpaid {
 			quote := fmt.Sprintf("line %d refunds it: %s", refund.Line, refund.status.Quote)
 			found.status = shop.Status{Label: refund.status.Label, Verdict: shop.Unpaid, Quote: quote}
+			found.status.Refunded = refund.status.Amount > 0 // without amounts, it may be a partial refund
 		}
 	}
 }

@@ -52,6 +52,7 @@ func selectOrders(entries []entry, o OrderOptions, notes *textfile.Notes) (Order
 				reason += ", and " + e.status.BadDate
 			}
 			notes.LeftOut(e.Line, e.Who(), masked(Plain(reason)))
+			e.Refunded = e.status.Refunded
 			unpaid = append(unpaid, e.Order)
 			continue
 		}
@@ -71,7 +72,7 @@ func selectOrders(entries []entry, o OrderOptions, notes *textfile.Notes) (Order
 	unpaid = slices.DeleteFunc(unpaid, func(u Order) bool {
 		_, hasAnother := s.byEmail[OrderKey(u.Email)]
 		_, hasAnotherItem := s.byID[OrderKey(u.ID)]
-		return hasAnother || hasAnotherItem
+		return (hasAnother && !u.Refunded) || hasAnotherItem
 	})
 	return Orders{Orders: s.orders, Statuses: statuses.list(), Products: products.list(), Unpaid: unpaid}, nil
 }

@@ -2,8 +2,10 @@ package api_test
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/csv"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -59,7 +61,7 @@ func TestListThatRelease04ImportedMakesNoSecondLink(t *testing.T) {
 	if len(rows) != 2 || rows["guest@yard.example"][urlColumn] != old["1"].URL || rows["bo@yard.example"][urlColumn] != old["3"].URL {
 		t.Errorf("%q", rows)
 	}
-	if !strings.Contains(notes, "4, gone@yard.example it has a link from before") {
+	if !strings.Contains(notes, "4, gone@yard.example refunded, so the import cancels") {
 		t.Errorf("the refund is not pointed out: %s", notes)
 	}
 	// The next month's export has only new charges.
@@ -213,5 +215,48 @@ func TestAnAddressInALookalikeDomainIsAnotherBuyer(t *testing.T) {
 	rows, _ := w.importList(crewImport, "Order Number,Email\n2,ada@gmail.example\n")
 	if rows["ada@gmail.example"][urlColumn] == theirs.URL || w.countOrders() != 2 {
 		t.Errorf("%q, %d orders", rows, w.countOrders())
+	}
+}
+
+func TestAnImportCancelsExactlyTheRefundedOrders(t *testing.T) {
+	const status, amounts = "Order,Email,Status\n", "Order,Email,Total\n"
+	for name, c := range map[string]struct{ query, first, later, want string }{
+		"a refund":                {later: status + "1,ada@a.example,refunded\n2,bo@a.example,paid\n", want: "1"},
+		"only chargebacks":        {later: status + "1,ada@a.example,chargeback\n2,bo@a.example,Charged back\n", want: "1 2"},
+		"a row that refunds one":  {later: amounts + "1,ada@a.example,49.00\n1,ada@a.example,-49.00\n", want: "1"},
+		"a dry run":               {query: "?dry_run=true", later: status + "1,ada@a.example,refunded\n"},
+		"an included status":      {query: "?include=refunded", later: status + "1,ada@a.example,refunded\n"},
+		"an excluded status":      {query: "?exclude=paid", later: status + "1,ada@a.example,paid\n"},
+		"a partial refund":        {later: status + "1,ada@a.example,partially refunded\n"},
+		"a refund of some amount": {later: amounts + "1,ada@a.example,-5.00\n2,bo@a.example,49.00\n"},
+		"nothing is decided":      {later: status + "1,ada@a.example,refund requested\n2,bo@a.example,disputed\n"},
+		"not paid any more":       {later: status + "1,ada@a.example,past due\n2,bo@a.example,expired\n"},
+		"bought again":            {later: status + "1,ada@a.example,refunded\n3,ada@a.example,paid\n"},
+		"another shop's number":   {later: status + "1,cy@a.example,refunded\n"},
+		"every item": {query: "?every_item=true", first: "Order,Email,Quantity\n1,ada@a.example,2\n2,ada@a.example,1\n",
+			later: status + "1,ada@a.example,refunded\n2,ada@a.example,paid\n", want: "1 1/2"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := open(t, cluster{})
+			w.importList(crewImport+"?every_item=true", cmp.Or(c.first, "Order,Email\n1,ada@a.example\n2,bo@a.example\n"))
+			w.importList(crewImport+c.query, c.later)
+
+			var list struct {
+				Links []struct {
+					ID    string `json:"order_id"`
+					State string
+				} `json:"claim_links"`
+			}
+			w.want(200, &list, "GET", crewLinks, "")
+			var cancelled []string
+			for _, o := range list.Links {
+				if o.State != "open" {
+					cancelled = append(cancelled, o.ID)
+				}
+			}
+			if slices.Sort(cancelled); strings.Join(cancelled, " ") != c.want {
+				t.Errorf("cancelled %q, want %q", cancelled, c.want)
+			}
+		})
 	}
 }

@@ -49,9 +49,12 @@ func TestCancellingSaysWhenNoOrderHasTheID(t *testing.T) {
 	w.link(`{"order_id":"1001"}`)
 
 	for id, isUnknown := range map[string]bool{"1001": false, "10O1": true} {
-		var got struct{ Detail string }
+		var got struct {
+			Detail  string
+			Unknown bool
+		}
 		w.want(200, &got, "POST", crewLinks+":cancel", `{"order_id":"`+id+`"}`)
-		if strings.Contains(got.Detail, "no order with this id") != isUnknown {
+		if strings.Contains(got.Detail, "no order with this id") != isUnknown || got.Unknown != isUnknown {
 			t.Errorf("%s: %q", id, got.Detail)
 		}
 	}

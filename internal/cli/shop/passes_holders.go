@@ -24,7 +24,10 @@ func passCall(ctx context.Context, api *kit.API, contract, route string, in any,
 	if err := api.Call(ctx, "POST", client.Path("/v1/passes/%s", contract)+route, in, &out); err != nil {
 		return err
 	}
+	return printPassAnswer(api, out, say)
+}
 
+func printPassAnswer(api *kit.API, out map[string]any, say func(out map[string]any) any) error {
 	if out["can_still_watch"] == true {
 		fmt.Fprintln(api.Err, stillWatching)
 	}

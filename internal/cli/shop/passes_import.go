@@ -24,10 +24,11 @@ type importedList struct {
 		State        string    `json:"state,omitempty"`
 		RenewedUntil time.Time `json:"renewed_until,omitzero"`
 	} `json:"orders"`
-	CSV      string `json:"csv,omitempty"`
-	Warning  string `json:"warning,omitempty"`
-	Emails   *int   `json:"emails,omitempty"`
-	Accounts *int   `json:"accounts,omitempty"`
+	CSV       string `json:"csv,omitempty"`
+	Warning   string `json:"warning,omitempty"`
+	Emails    *int   `json:"emails,omitempty"`
+	Accounts  *int   `json:"accounts,omitempty"`
+	Cancelled int    `json:"cancelled,omitempty"`
 }
 
 // importFlags say which rows of a list get a link.
@@ -68,6 +69,7 @@ func passesLinksCmd(api *kit.API) *cobra.Command {
 		Long: `Print a claim link for each buyer of a list or of a shop's export, as CSV.
 
 Rows that are refunded, unpaid or ended get no link, and a buyer with several rows gets one.
+The orders of refunded rows are cancelled, which takes their passes back.
 Standard error says why a row is left out. The same list gives the same links again.`,
 		Args: cobra.ExactArgs(2),
 		Example: `  streamgate passes links 0xe7f1… orders.csv --dry-run
@@ -123,10 +125,11 @@ func printImport(api *kit.API, file string, out importedList, f importFlags) err
 	} else if out.Emails != nil {
 		fmt.Fprintf(api.Err, "sending %s; 'streamgate passes orders' shows how far they are\n", kit.Counted(*out.Emails, "email"))
 	}
+	isIdle := len(out.Listed) == 0 && out.Cancelled == 0
 	switch {
-	case len(out.Listed) == 0 && len(out.Statuses) > 0:
+	case isIdle && len(out.Statuses) > 0:
 		return kit.Usagef("nobody in %s gets a link: --include takes the rows of a status anyway", file)
-	case len(out.Listed) == 0:
+	case isIdle:
 		return kit.Usagef("%s has nobody in it: want an order id, a mail address or a name on each line", file)
 	case api.JSON:
 		return kit.PrintJSON(api.Out, out)

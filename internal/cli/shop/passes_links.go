@@ -10,6 +10,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
+	"github.com/streamgate/streamgate/internal/fault"
 )
 
 func passesLinkCmd(api *kit.API) *cobra.Command {
@@ -81,7 +82,16 @@ func passesCancelCmd(api *kit.API) *cobra.Command {
 		Args: cobra.ExactArgs(2), Example: "  streamgate passes cancel 0xe7f1… 1042",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			in := map[string]any{"order_id": args[1], "keep_money": keepMoney}
-			return passCall(cmd.Context(), api, args[0], "/claim_links:cancel", in, func(out map[string]any) any {
+			var out map[string]any
+			if err := api.Call(cmd.Context(), "POST", client.Path("/v1/passes/%s/claim_links:cancel", args[0]), in, &out); err != nil {
+				return err
+			}
+			if out["unknown"] == true { // the API accepts it, because a shop's refund can overtake its payment
+				return fault.New("internal/cli/shop.passesCancel", fault.NotFound,
+					"no order %.200q, so no pass was taken back: check the id. If that order arrives later, it gets no pass", args[1])
+			}
+
+			return printPassAnswer(api, out, func(out map[string]any) any {
 				switch {
 				case out["detail"] != nil:
 					return fmt.Sprintf("%s: %s", out["state"], out["detail"])

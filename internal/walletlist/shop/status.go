@@ -105,6 +105,24 @@ var notStatusHeading = regexp.MustCompile(`name|\b(company|city|street|title|var
 
 var refundKind = regexp.MustCompile(`(?i)refund|charge ?back|reversal|rückgabe|rückzahlung|erstattung|rembours|reembols|estorno`)
 
+var (
+	// refundedStatus matches a whole status, after words. "Refund requested" and an open dispute do not count.
+	refundedStatus = regexp.MustCompile(`^((fully |payment |order )?refunded( in full)?|full refund|charged? ?back|dispute lost|lost dispute|` +
+		`reversed|(vollständig )?(rück|zurück)?erstattet|zurückgezahlt|rückbuchung|remboursée?|reembolsad[oa]|estornad[oa]|rimborsat[oa]|` +
+		`terugbetaald|返金済み?|已退款)$`)
+	// undecidedHeading marks a column about refunds that may not have been paid.
+	undecidedHeading = regexp.MustCompile(`request|pending|eligib|status|beantragt|anfrage|demand|solicit|申請|申请`)
+)
+
+// isRefunded reports whether a row certainly says that all its money went back.
+func (t *Table) isRefunded(r Row) bool {
+	byStatus := func(at int) bool { return refundedStatus.MatchString(words(r.cell(at))) }
+	byFlag := func(f flag) bool {
+		return f.kind == refundFlag && t.verdictOfFlag(f, r) == Unpaid && !undecidedHeading.MatchString(t.plain[f.at])
+	}
+	return !t.says(r, partial) && (slices.ContainsFunc(t.statuses, byStatus) || slices.ContainsFunc(t.flags, byFlag))
+}
+
 // Status is what the shop says about the payment of a row.
 type Status struct {
 	// Label is the shop's word, or the heading of a column that has only yes and no. It is empty if the shop says nothing.
@@ -116,6 +134,8 @@ type Status struct {
 	PaidUntil time.Time
 	// Reverses is set if the row is a refund of another row.
 	Reverses bool
+	// Refunded is set if all the money of the row's payment went back.
+	Refunded bool
 	// Amount is the sum that was paid or refunded; 0 if the row does not say.
 	Amount float64
 	// BadDate says why a date in the row was not read.
@@ -155,6 +175,7 @@ func (t *Table) Status(r Row, now time.Time) Status {
 		out = Status{Label: kind, Verdict: Unpaid, Quote: t.quote(r, t.kind), Reverses: true}
 	}
 	out = t.withPeriod(out, r, now)
+	out.Refunded = out.Verdict == Unpaid && !out.Reverses && t.isRefunded(r)
 	out.Amount = max(total, -total)
 	return out
 }

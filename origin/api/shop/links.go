@@ -25,6 +25,7 @@ const orderWait = 3 * time.Second
 type orderBody struct {
 	passes.Order
 	CanStillWatch bool `json:"can_still_watch,omitempty"` // it is cancelled, but its burn waits or has failed
+	Unknown       bool `json:"unknown,omitempty"`         // only a cancellation has named it
 	*mail.Status       // nil unless its link was to be sent by email
 }
 
@@ -32,7 +33,7 @@ type orderBody struct {
 func (s *Handlers) orderOf(r *http.Request, o passes.Order, sent ...string) orderBody {
 	status := s.mailStatus(o) // it depends on the address
 	o.Name, o.Email = disclose(r, o.Name, sent...), disclose(r, o.Email, sent...)
-	return orderBody{o, o.Phase == passes.PhaseBurning || o.Phase == passes.PhaseNotBurnt, status}
+	return orderBody{o, o.Phase == passes.PhaseBurning || o.Phase == passes.PhaseNotBurnt, !o.HadLink && o.Wallet.IsZero(), status}
 }
 
 func (s *Handlers) mailStatus(o passes.Order) *mail.Status {

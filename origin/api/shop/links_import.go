@@ -70,6 +70,8 @@ type importAnswer struct {
 	Emails  *int          `json:"emails,omitempty"` // that are sent, or would be; only with mail
 	// Accounts counts the passes that go to email accounts, or would; only with deliver.
 	Accounts *int `json:"accounts,omitempty"`
+	// Cancelled counts the refunded orders that are cancelled, or would be.
+	Cancelled int `json:"cancelled,omitempty"`
 }
 
 func (a *importAnswer) notice(o walletlist.Order, reason string) {
@@ -108,6 +110,11 @@ func (s *Handlers) importClaimLinks(w http.ResponseWriter, r *http.Request, cont
 		return err
 	}
 
+	refunded, err := s.findRefunded(contract, &out, matches, in.EveryItem)
+	if err != nil {
+		return err
+	}
+
 	matches = s.dropPrivateLinks(r, &out, matches)
 	s.noticeKeptTerms(r, &out, matches, in.lasts)
 	wanted := make([]passes.NewOrder, len(out.Listed))
@@ -127,6 +134,15 @@ func (s *Handlers) importClaimLinks(w http.ResponseWriter, r *http.Request, cont
 	}
 
 	detail := map[string]string{"contract": contract.String(), "links": strconv.Itoa(len(made))}
+	if !in.dryRun && len(refunded) > 0 {
+		detail["cancelled"] = strconv.Itoa(len(refunded))
+		rest.NoteDetail(r, detail) // also if a later step fails
+		for _, id := range refunded {
+			if err := s.Passes.Orders.StartCancel(contract, id); err != nil {
+				return err
+			}
+		}
+	}
 	if in.renew {
 		renewed, err := s.renewListed(r.Context(), contract, &out, matches, in.dryRun)
 		if err != nil {
@@ -176,7 +192,6 @@ func (s *Handlers) matchOrders(r *http.Request, contract model.Address, out *imp
 			Reason: "the list says until when people have paid, but these passes never expire"})
 	}
 	out.Listed = make([]listedOrder, len(paid))
-	inUse := map[string]bool{}
 	for i, m := range matches {
 		o := listedOrder{Order: paid[i]}
 		o.ID = discloseID(r, m.ID, paid[i])
@@ -185,20 +200,13 @@ func (s *Handlers) matchOrders(r *http.Request, contract model.Address, out *imp
 		}
 		if m.Order != nil {
 			o.State = m.Order.State
-			inUse[m.Order.Token] = true
 			if m.Order.IsCancelled() {
 				out.notice(o.Order, "the order was cancelled, so its link does not work: give it a new pass if it has been paid again")
 			}
 		}
 		out.Listed[i] = o
 	}
-	unpaid, err := s.Passes.Orders.Match(contract, out.Unpaid)
-	for i, m := range unpaid {
-		if m.Order != nil && !m.Order.IsCancelled() && !inUse[m.Order.Token] {
-			out.notice(out.Unpaid[i], "it has a link from before, which an import does not end: cancel the order to take its pass back")
-		}
-	}
-	return matches, err
+	return matches, nil
 }
 
 // noticeKeptTerms notes existing orders that do not get the validity or the address that the import asks for. lasts is 0

@@ -59,7 +59,7 @@ export function LinksForList({ path, expires, term, sendsMail, canDeliver, made 
       const answer = await call<ListAnswer>('POST', `${path}:import?${query}`, listBody(source));
       if (number === asked.current) setRead({ source, choices, answer });
       if (!answer.csv) return;
-      if (!mail) save('claim-links.csv', new Blob([answer.csv], { type: 'text/csv' }));
+      if (!mail && answer.orders.length > 0) save('claim-links.csv', new Blob([answer.csv], { type: 'text/csv' }));
       setText('');
       made();
     });
@@ -72,6 +72,10 @@ export function LinksForList({ path, expires, term, sendsMail, canDeliver, made 
   const carryOut = ({ source, choices }: Read, mail: boolean): void =>
     send(source, { ...choices, renew: choices.renew && !isDone }, false, mail);
   const emails = read?.answer.emails;
+  const cancelled = read?.answer.cancelled ?? 0;
+  const aboutRefunds = isDone
+    ? t('{n} refunded orders were cancelled.', { n: cancelled })
+    : t('{n} refunded orders will be cancelled, which takes their passes back.', { n: cancelled });
   return (
     <details class="up2" open={isOpen} onToggle={(e) => setOpen(e.currentTarget.open)}>
       <summary>{t('Links for a whole list')}</summary>
@@ -106,6 +110,7 @@ export function LinksForList({ path, expires, term, sendsMail, canDeliver, made 
         )}
         <p role="status" aria-busy={act.busy}>
           {needsProduct ? t('Choose the products whose buyers get this pass.') : read && summaryOf(read.answer)}
+          {cancelled > 0 && !needsProduct && ` ${aboutRefunds}`}
           {emails !== undefined && ` ${t('{n} emails are being sent.', { n: emails })}`}
         </p>
         <LinksWarning text={read?.answer.warning} />
@@ -142,6 +147,11 @@ export function LinksForList({ path, expires, term, sendsMail, canDeliver, made 
               />
             )}
           </div>
+        )}
+        {read && !needsProduct && !isDone && read.answer.orders.length === 0 && cancelled > 0 && (
+          <button type="button" disabled={act.busy || read.isStale} onClick={() => carryOut(read, false)}>
+            {t('Cancel the refunded orders')}
+          </button>
         )}
         <Fault error={act.error} />
       </div>
