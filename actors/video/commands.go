@@ -68,21 +68,25 @@ func (s *State) changed(now time.Time, e event) (*model.Video, error) {
 		if e.AV1 != nil {
 			askedForAV1(&v, *e.AV1)
 		}
-		if err := videometa.Apply(&v, e.VideoEdit, now); err != nil || reflect.DeepEqual(v, before) {
+		if err := videometa.Apply(&v, e.VideoEdit, now); err != nil {
 			return nil, err
 		}
-	case setGate:
-		if string(v.Gate) == string(e.Gate) && !v.Free {
+		deferFree(&v, before, e)
+		if reflect.DeepEqual(v, before) {
 			return nil, nil
 		}
-		v.Gate, v.Free = e.Gate, false
+	case setGate:
+		return s.withGate(v, e), nil
 	case setPublish:
 		return published(v, e.Publish)
 	case setPoster:
-		if reflect.DeepEqual(v.Poster, e.Poster) {
+		if e.Frame != nil && e.Frame.File != v.Manifest.Number() {
+			return nil, fault.New("actors/video.SetPoster", fault.Conflict, "the video's file was just replaced: choose the frame again")
+		}
+		if reflect.DeepEqual(v.Poster, e.Poster) && reflect.DeepEqual(v.PosterFrame, e.Frame) {
 			return nil, nil
 		}
-		v.Poster = e.Poster
+		v.Poster, v.PosterFrame = e.Poster, e.Frame
 	case setOffer:
 		if reflect.DeepEqual(v.Offer, e.Offer) {
 			return nil, nil
@@ -97,7 +101,7 @@ func (s *State) changed(now time.Time, e event) (*model.Video, error) {
 		return withCaptions(v, e)
 	case startReplacing:
 		planned := *e.By.Replaces
-		planned.KeepPrevious = false
+		planned.KeepPrevious, planned.Recording = false, false
 		if v.Manifest == nil || planned != replacing(v) {
 			return nil, fault.New("actors/video.Replace", fault.Conflict, "the video's file was just replaced: try again")
 		}

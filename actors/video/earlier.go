@@ -20,8 +20,6 @@ const (
 	maxPrevious = 3
 	// keepFor is how long a file is kept for tracing. Its viewers are not remembered for longer.
 	keepFor = 400 * 24 * time.Hour
-	// maxKept is how many files of a video are kept for tracing. Each takes twice the space of an unmarked file.
-	maxKept = 5
 )
 
 // The commands of DropPrevious, KeepFile and ReleaseFile.
@@ -114,8 +112,8 @@ func checkKeeping(v model.Video, m *model.Manifest) error {
 	switch {
 	case !m.Traced:
 		return fault.New(op, fault.Conflict, "only a file with marked copies can be kept for tracing, and this one has none")
-	case len(v.Kept) >= maxKept:
-		return fault.New(op, fault.Conflict, "the video already keeps %d files for tracing, which is the limit: release one first", maxKept)
+	case len(v.Kept) >= model.MaxKept:
+		return fault.New(op, fault.Conflict, "the video already keeps %d files for tracing, which is the limit: release one first", model.MaxKept)
 	}
 	return nil
 }
@@ -225,8 +223,14 @@ func retireFile(v *model.Video, now time.Time, forViewers time.Duration, forTrac
 
 func dateOf(t time.Time) string { return t.UTC().Format("2006-01-02 15:04 MST") }
 
-// forgotten returns the roots of the earlier files that a change has deleted.
+// forgotten returns the roots of the earlier files that a change has deleted, and of a poster that went with its frame.
 func forgotten(before, after model.Video) []string {
 	stored := after.EarlierRoots()
-	return slices.DeleteFunc(before.EarlierRoots(), func(root string) bool { return slices.Contains(stored, root) })
+	roots := slices.DeleteFunc(before.EarlierRoots(), func(root string) bool { return slices.Contains(stored, root) })
+
+	hasNewFile := before.Manifest.Number() != after.Manifest.Number()
+	if hasNewFile && before.Poster != nil && after.Poster == nil {
+		roots = append(roots, before.Poster.CID)
+	}
+	return roots
 }

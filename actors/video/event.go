@@ -48,10 +48,19 @@ type (
 
 // Commands. Each is answered once.
 type (
-	edit           struct{ model.VideoEdit }
-	setGate        struct{ Gate json.RawMessage }
-	setPublish     struct{ Publish bool }
-	setPoster      struct{ Poster *model.Blob }
+	edit struct {
+		model.VideoEdit
+		Harmless model.VideoID // from harmlessReplacement
+	}
+	setGate struct {
+		Gate     json.RawMessage
+		Harmless model.VideoID // from harmlessReplacement
+	}
+	setPublish struct{ Publish bool }
+	setPoster  struct {
+		Poster *model.Blob
+		Frame  *model.Frame
+	}
 	setOffer       struct{ Offer *model.Offer }
 	setSites       struct{ Sites []model.Site }
 	addCaptions    struct{ model.Caption }

@@ -25,13 +25,18 @@ func (s *Videos) Create(ctx context.Context, v model.Video) (model.Video, error)
 // Edit changes what the creator says about the video. It fails with Invalid and a JSON pointer if a
 // field is not allowed; then nothing is changed.
 func (s *Videos) Edit(ctx context.Context, id model.VideoID, e model.VideoEdit) (model.Video, error) {
-	return s.command(ctx, "actors/video.Edit", id, edit{e})
+	command := edit{VideoEdit: e}
+	if e.Free != nil {
+		command.Harmless = s.harmlessReplacement(ctx, id)
+	}
+	return s.command(ctx, "actors/video.Edit", id, command)
 }
 
 // SetGate sets the gate, which the caller has validated, and ends the video's time as a free episode. If the video is
-// published, the edges get the new gate at once.
+// published, the edges get the new gate at once. During a replacement, only its restrictions count until the new file is
+// ready.
 func (s *Videos) SetGate(ctx context.Context, id model.VideoID, gate json.RawMessage) (model.Video, error) {
-	return s.command(ctx, "actors/video.SetGate", id, setGate{gate})
+	return s.command(ctx, "actors/video.SetGate", id, setGate{gate, s.harmlessReplacement(ctx, id)})
 }
 
 // SetPublish sets whether the video is to be published. That happens once it is packaged and has a
@@ -41,9 +46,9 @@ func (s *Videos) SetPublish(ctx context.Context, id model.VideoID, publish bool)
 }
 
 // SetPoster sets the creator's own poster, whose blob is already stored, or nil for the one made from
-// the video.
-func (s *Videos) SetPoster(ctx context.Context, id model.VideoID, poster *model.Blob) (model.Video, error) {
-	return s.command(ctx, "actors/video.SetPoster", id, setPoster{poster})
+// the video. Frame is nil unless the poster is a frame of the video's file.
+func (s *Videos) SetPoster(ctx context.Context, id model.VideoID, poster *model.Blob, frame *model.Frame) (model.Video, error) {
+	return s.command(ctx, "actors/video.SetPoster", id, setPoster{poster, frame})
 }
 
 // SetOffer sets where refused viewers get a pass, nil for nowhere. The caller has validated it.

@@ -19,6 +19,7 @@ import (
 	"github.com/streamgate/streamgate/actors/video"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/gate"
 )
 
 // fakePorts are the ports of an origin: a catalog that survives restarts, and steps that take a second
@@ -269,7 +270,7 @@ func (h *fakePorts) startVideos(t *testing.T) (*video.Videos, func()) {
 		t.Fatal(err)
 	}
 	videos, err := video.New(system,
-		video.Ports{Catalog: h, Supplier: h, Prober: h, Planner: h, Chunks: pool, Packager: h, Janitor: h},
+		video.Ports{Catalog: h, Supplier: h, Prober: h, Planner: h, Chunks: pool, Packager: h, Janitor: h, ParseGate: parseGate},
 		zap.NewNop(), video.NewMetrics(prometheus.NewRegistry()))
 	if err != nil {
 		t.Fatal(err)
@@ -335,3 +336,5 @@ func (*fakePorts) PlanAV1(context.Context, model.Video) (model.Plan, error) {
 func (*fakePorts) PackAV1(context.Context, model.Video, *model.Plan) (*model.Manifest, error) {
 	return nil, errors.ErrUnsupported
 }
+
+func parseGate(raw json.RawMessage) (model.Gate, error) { return gate.Parse(raw, gate.Known{}) }

@@ -2,6 +2,7 @@ package video
 
 import (
 	"context"
+	"encoding/json"
 	"time"
 
 	"github.com/streamgate/streamgate/actors/transcode"
@@ -99,6 +100,8 @@ type Ports struct {
 	Chunks   Chunks
 	Packager Packager
 	Janitor  Janitor
+	// ParseGate reads a stored gate. It is a pure function.
+	ParseGate func(json.RawMessage) (model.Gate, error)
 	// AV1ByDefault is whether new files get an AV1 ladder unless their video says otherwise.
 	AV1ByDefault bool
 }

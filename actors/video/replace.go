@@ -2,6 +2,7 @@ package video
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
@@ -12,12 +13,19 @@ import (
 // stays as it is until the new file is packaged, also if that fails. Then the record hands its content over and
 // deletes itself.
 
-const trailerUnchanged = "the trailer has not changed: if it was made from the old file, make it again"
-
 // Replace returns a new record for a file that is to replace the one of a video. It fails with Conflict if the
-// video has no content yet. An earlier replacement that is not finished is given up. With keepPrevious, the
-// replaced file is kept for tracing.
-func (s *Videos) Replace(ctx context.Context, id model.VideoID, keepPrevious bool) (model.Video, error) {
+// video has no content yet. An earlier replacement that is not finished is given up. KeepPrevious is the
+// choice for model.Video.KeepsFile.
+func (s *Videos) Replace(ctx context.Context, id model.VideoID, keepPrevious *bool) (model.Video, error) {
+	return s.replace(ctx, id, keepPrevious, false)
+}
+
+// ReplaceWithRecording is Replace for the file that is made of the video's own show.
+func (s *Videos) ReplaceWithRecording(ctx context.Context, id model.VideoID) (model.Video, error) {
+	return s.replace(ctx, id, nil, true)
+}
+
+func (s *Videos) replace(ctx context.Context, id model.VideoID, keepPrevious *bool, isRecording bool) (model.Video, error) {
 	const op = "actors/video.Replace"
 	v, err := s.ports.Catalog.Get(ctx, id)
 	switch {
@@ -30,7 +38,7 @@ func (s *Videos) Replace(ctx context.Context, id model.VideoID, keepPrevious boo
 	case v.Manifest == nil || v.Replaces != nil:
 		return v, fault.New(op, fault.Conflict, "the video is %s: wait until its file is ready, then replace it", v.State)
 	}
-	if keepPrevious {
+	if v.KeepsFile(keepPrevious) {
 		if err := checkKeeping(v, v.Manifest); err != nil {
 			return v, err
 		}
@@ -42,7 +50,7 @@ func (s *Videos) Replace(ctx context.Context, id model.VideoID, keepPrevious boo
 		}
 	}
 	next := replacing(v)
-	next.KeepPrevious = keepPrevious
+	next.KeepPrevious, next.Recording = v.KeepsFile(keepPrevious), isRecording
 	made, err := s.Create(ctx, model.Video{Title: v.Title, Creator: v.Creator, Trace: v.Trace, Replaces: &next})
 	if err != nil {
 		return made, fault.Wrap(op, err)
@@ -119,7 +127,12 @@ func (s *State) replaced(v, with model.Video, texts map[string]string, now time.
 	}
 	v.Supply = model.Supply{}
 	var notes []string
+	var shift *float64
+	if with.Replaces.Recording {
+		shift = new(0.0)
+	}
 	if with.Excerpt != nil {
+		v.Excerpt, shift = with.Excerpt, &with.Excerpt.From
 		notes = moveDetails(&v, *with.Excerpt, tracks, texts)
 	} else {
 		notes = keepDetails(&v, old, tracks, texts)
@@ -127,10 +140,7 @@ func (s *State) replaced(v, with model.Video, texts map[string]string, now time.
 			v.Chapters = with.Chapters
 		}
 	}
-	if v.Trailer != "" {
-		notes = append(notes, trailerUnchanged)
-	}
-	notes = append(notes, aboutOldFile...)
-	v.Replaced = &model.Replaced{At: now.UTC().Round(0), Notes: notes}
+
+	fileChanged(&v, shift, now, slices.Concat(notes, takeNextGate(&v, with.ID), aboutOldFile))
 	return &v, nil
 }

@@ -110,7 +110,7 @@ func scriptEvent(c scripttest.Command, s *State) event {
 	case "probed":
 		return stepDone{ID: c.Uint("id", s.steps), Plan: scriptPlan()}
 	case "av1":
-		return edit{model.VideoEdit{AV1: new(c.Words[0] == "on")}}
+		return edit{VideoEdit: model.VideoEdit{AV1: new(c.Words[0] == "on")}}
 	case "held":
 		return stepDone{ID: s.steps, Err: fault.New("", fault.Conflict, "not committed")}
 	case "packed":
@@ -137,9 +137,9 @@ func scriptEvent(c scripttest.Command, s *State) event {
 	case "chunk":
 		return chunkProgressed{n, int(c.Uint("done", 0)), 100}
 	case "gate":
-		return setGate{json.RawMessage(`{"public":true}`)}
+		return setGate{Gate: json.RawMessage(`{"public":true}`)}
 	case "poster":
-		return setPoster{&model.Blob{CID: c.Words[0]}}
+		return setPoster{Poster: &model.Blob{CID: c.Words[0]}}
 	case "captions":
 		return addCaptions{model.Caption{ID: c.Words[0], Source: model.FromUpload}}
 	case "uncaption":
@@ -150,12 +150,12 @@ func scriptEvent(c scripttest.Command, s *State) event {
 		return setPublish{}
 	case "list", "unlist":
 		listed := c.Name == "list"
-		return edit{model.VideoEdit{Listed: &listed}}
+		return edit{VideoEdit: model.VideoEdit{Listed: &listed}}
 	case "rename":
-		return edit{model.VideoEdit{Title: &c.Words[0]}}
+		return edit{VideoEdit: model.VideoEdit{Title: &c.Words[0]}}
 	case "schedule":
 		at := time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC).Add(c.Duration("in", 0))
-		return edit{model.VideoEdit{PublishAt: &at}}
+		return edit{VideoEdit: model.VideoEdit{PublishAt: &at}}
 	case "time":
 		return timeCame{}
 	case "retry":

@@ -1,6 +1,7 @@
 package video
 
 import (
+	"encoding/json"
 	"slices"
 	"time"
 
@@ -42,6 +43,7 @@ type State struct {
 	growth       growth
 	av1          av1Work
 	av1ByDefault bool
+	parseGate    func(json.RawMessage) (model.Gate, error)
 
 	lastEvent time.Time // of anything but idleChecked
 	progress  progress

@@ -45,7 +45,7 @@ type Videos struct {
 func New(system *actor.ActorSystem, ports Ports, log *zap.Logger, m *Metrics) (*Videos, error) {
 	const op = "actors/video.New"
 	if system == nil || log == nil || m == nil || ports.Catalog == nil || ports.Prober == nil || ports.Planner == nil ||
-		ports.Supplier == nil || ports.Chunks == nil || ports.Packager == nil || ports.Janitor == nil {
+		ports.Supplier == nil || ports.Chunks == nil || ports.Packager == nil || ports.Janitor == nil || ports.ParseGate == nil {
 		return nil, fault.New(op, fault.Invalid, "all collaborators are required")
 	}
 	log = log.Named("video")
@@ -142,6 +142,7 @@ func (s *Videos) send(id model.VideoID, m any) (*actor.PID, error) {
 		props := actor.PropsFromProducer(func() actor.Actor {
 			st := newState(time.Now())
 			st.av1ByDefault = s.ports.AV1ByDefault
+			st.parseGate = s.ports.ParseGate
 			return &shell{s: s, id: id, st: st, settle: func() {}}
 		}, actor.WithGuardian(s.onPanic))
 		pid = s.root.SpawnPrefix(props, "video/"+string(id)+"/")

@@ -132,8 +132,8 @@ func checkUndo(v model.Video, from model.StoredFile, u model.Undo) error {
 		return fault.At("actors/video.Undo", fault.Conflict, "/use_current_gate",
 			"the gate has changed since that file was replaced, and may open it to more people: confirm the current gate, or change it back")
 	}
-	if u.KeepPrevious {
-		removeEarlierFile(&v, from.Manifest.Root)
+	removeEarlierFile(&v, from.Manifest.Root)
+	if v.KeepsFile(u.KeepPrevious) {
 		return checkKeeping(v, v.Manifest)
 	}
 	return nil
@@ -189,8 +189,13 @@ func undone(v model.Video, e takeEarlierFile, now time.Time) (*model.Video, erro
 		return nil, err
 	}
 
+	var shift *float64
+	if trim := v.Trim(v.ID); trim != nil && trim.File == e.From.Manifest.Number() {
+		shift = new(-trim.From)
+	}
+
 	removeEarlierFile(&v, e.From.Manifest.Root)
-	notes := retireFile(&v, now, finishWithin, e.KeepPrevious)
+	notes := retireFile(&v, now, finishWithin, v.KeepsFile(e.KeepPrevious))
 	v.Manifest = e.Manifest
 	v.AV1Status = v.Manifest.AV1Status()
 	if v.AV1 != nil {
@@ -206,11 +211,9 @@ func undone(v model.Video, e takeEarlierFile, now time.Time) (*model.Video, erro
 	v.Supply = model.Supply{Excerpt: was.Excerpt}
 	v.Captions, v.CaptionsPending = was.Captions, was.CaptionsPending
 	v.Chapters = was.Chapters
-	if v.Trailer != "" {
-		notes = append(notes, trailerUnchanged)
-	}
 
-	v.Replaced = &model.Replaced{At: now.UTC().Round(0), Notes: notes, RestoredFile: e.From.Manifest.Number()}
+	fileChanged(&v, shift, now, notes)
+	v.Replaced.RestoredFile = e.From.Manifest.Number()
 	return &v, nil
 }
 

@@ -89,7 +89,7 @@ func TestAFourthChangeDeletesAFileOnlyIfNoneIsKeptAndSaysSo(t *testing.T) {
 
 func TestKeepingIsRefusedRatherThanPushingAFileOut(t *testing.T) {
 	s := edited(t, true, true, true, true, true, true)
-	if len(s.v.Kept) != maxKept || s.v.Kept[0].File != 1 || !strings.Contains(fmt.Sprint(s.v.Replaced.Notes), "was not kept") {
+	if len(s.v.Kept) != model.MaxKept || s.v.Kept[0].File != 1 || !strings.Contains(fmt.Sprint(s.v.Replaced.Notes), "was not kept") {
 		t.Errorf("kept %v, notes %v", s.v.Kept, s.v.Replaced.Notes)
 	}
 	if _, err := s.changed(noon, keepFile{tracedFile(6)}); fault.KindOf(err) != fault.Conflict {

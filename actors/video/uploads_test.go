@@ -14,7 +14,7 @@ func TestDeleteEndsTheUploadsOfAVideoAndItsReplacementBeforeItReturns(t *testing
 		defer stop()
 		var want []model.VideoID
 		for range 2 { // the second replacement gives up the first
-			made, err := s.Replace(t.Context(), "v", false)
+			made, err := s.Replace(t.Context(), "v", nil)
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -292,11 +292,11 @@ func TestNewFileTakesThePlaceOfTheOldOne(t *testing.T) {
 			PublicDetails: model.PublicDetails{Chapters: []model.Chapter{{Start: 0, Title: "Start"}, {Start: 55, Title: "End"}}}}
 		s, stop := h.startVideos(t)
 		defer stop()
-		first, err := s.Replace(t.Context(), "v", false)
+		first, err := s.Replace(t.Context(), "v", nil)
 		if err != nil {
 			t.Fatal(err)
 		}
-		made, err := s.Replace(t.Context(), "v", false) // gives up the first one
+		made, err := s.Replace(t.Context(), "v", nil) // gives up the first one
 		if err != nil || *made.Replaces != (model.Replaces{Video: "v", Cut: 2, FirstWindow: 15}) {
 			t.Fatalf("%+v, %v", made.Replaces, err)
 		}
@@ -322,7 +322,7 @@ func TestNewFileTakesThePlaceOfTheOldOne(t *testing.T) {
 		if v := h.row("v"); len(v.Previous) != 0 || !slices.Equal(h.forgotten, []string{"old"}) {
 			t.Errorf("a day later: previous %v, forgotten %v", v.Previous, h.forgotten)
 		}
-		if _, err := s.Replace(t.Context(), "none", false); fault.KindOf(err) != fault.NotFound {
+		if _, err := s.Replace(t.Context(), "none", nil); fault.KindOf(err) != fault.NotFound {
 			t.Errorf("unknown video: %v", err)
 		}
 	})
@@ -334,7 +334,7 @@ func (h *fakePorts) replaceFile(t *testing.T, s *video.Videos, previous ...model
 	h.mu.Lock()
 	h.rows["v"] = model.Video{ID: "v", State: model.Published, Publish: true, Gate: json.RawMessage(`{"public":true}`), Manifest: &model.Manifest{Video: "v", Root: "old"}, Previous: previous}
 	h.mu.Unlock()
-	made, err := s.Replace(t.Context(), "v", false)
+	made, err := s.Replace(t.Context(), "v", nil)
 	if err == nil {
 		_, err = s.UploadCompleted(t.Context(), made.ID, "u")
 	}

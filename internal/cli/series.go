@@ -79,7 +79,8 @@ func seriesChangeCmd(d Deps, api *kit.API, cmd *cobra.Command, method string) *c
 	cmd.Flags().StringVar(&about, "description", "", "`TEXT` about the series")
 	cmd.Flags().StringVar(&trailer, "trailer", "", "public `VIDEO` that strangers can watch instead; empty for none")
 	cmd.Flags().StringVar(&gateFile, "gate", "", "JSON `FILE` with the gate of all its videos")
-	cmd.Flags().StringVar(&visibility, "visibility", "", "`HOW` viewers find it: by its link only (link), from its videos (episodes), or with listed videos leading to unlisted ones too (public)")
+	cmd.Flags().StringVar(&visibility, "visibility", "", "`HOW` viewers find it: by its link only (link), from its videos (episodes), "+
+		"or with listed videos leading to unlisted ones too (public); by default episodes while it has a gate that is not public, and otherwise link")
 	return cmd
 }
 

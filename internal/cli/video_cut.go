@@ -37,17 +37,11 @@ func (m *moment) Set(text string) error {
 	return nil
 }
 
-// checkClear refuses an ambiguous time at a terminal. Scripts rely on its being seconds, so they only get a warning.
-func (m *moment) checkClear(d Deps, api *kit.API, flag string) error {
-	asMinutes, asSeconds, isAmbiguous := chapterlist.Ambiguous(m.text)
-	if !isAmbiguous {
-		return nil
-	}
-
-	if api.Keyboard != nil {
+// checkClear refuses a time that may mean minutes or seconds.
+func (m *moment) checkClear(flag string) error {
+	if asMinutes, asSeconds, isAmbiguous := chapterlist.Ambiguous(m.text); isAmbiguous {
 		return kit.Usagef("%s %s is ambiguous: write %s for minutes and seconds, or %s for seconds", flag, m.text, asMinutes, asSeconds)
 	}
-	fmt.Fprintf(d.Err, "warning: %s %s is read as %s; for minutes and seconds, write %s\n", flag, m.text, asSeconds, asMinutes)
 	return nil
 }
 
@@ -75,14 +69,14 @@ func (f *cutFlags) addTo(cmd *cobra.Command) {
 }
 
 // request returns the body of a request, with the times.
-func (f *cutFlags) request(d Deps, api *kit.API) (map[string]any, error) {
+func (f *cutFlags) request() (map[string]any, error) {
 	if !f.from.given && !f.to.given {
 		return nil, kit.Usagef("want --from, --to or both")
 	}
-	if err := f.from.checkClear(d, api, "--from"); err != nil {
+	if err := f.from.checkClear("--from"); err != nil {
 		return nil, err
 	}
-	if err := f.to.checkClear(d, api, "--to"); err != nil {
+	if err := f.to.checkClear("--to"); err != nil {
 		return nil, err
 	}
 
@@ -148,7 +142,8 @@ func videoForWarnings(ctx context.Context, c *client.Client, id string) model.Vi
 }
 
 // trimWarnings says what a trim keeps of v, and what becomes of the old file.
-func trimWarnings(v model.Video, f cutFlags, drop, keep bool) []string {
+func trimWarnings(v model.Video, f cutFlags, drop bool, choice *bool) []string {
+	keep := v.KeepsFile(choice) && (choice != nil || !drop)
 	lines := []string{"This keeps " + f.describe(v) + "."}
 	switch {
 	case keep && drop:
@@ -161,7 +156,7 @@ func trimWarnings(v model.Video, f cutFlags, drop, keep bool) []string {
 		return append(lines, "The earlier files are deleted: the trim cannot be undone.")
 	}
 	lines = append(lines, "For a day, 'streamgate video undo' brings the whole video back.")
-	return append(lines, earlier.TracingWarning(v, keep)...)
+	return append(lines, earlier.TracingWarning(v, choice)...)
 }
 
 // requestCut calls a route that makes an excerpt. An error about a time names its flag; toFlag is that of the end.
@@ -175,24 +170,28 @@ func requestCut(ctx context.Context, c *client.Client, path string, body map[str
 
 func videoTrimCmd(d Deps, api *kit.API) *cobra.Command {
 	var f cutFlags
-	var dropPrevious, keepPrevious bool
+	var dropPrevious bool
+	var keepPrevious *bool
 	var confirm *kit.Prompt
 	cmd := &cobra.Command{
 		Use: "trim VIDEO", Short: "Cut off the beginning or the end of a video; its link stays the same", Args: cobra.ExactArgs(1),
 		Long: `Keep only a part of a video. Times are rounded to the nearest frame. Captions and chapters
-move along. The video stays as it is until the new file is ready, and if that fails.
+move along. The video stays as it is until the new file is ready, and if that fails. A poster
+or a trailer that shows removed footage is then deleted.
 
 A trim encodes the video again, which costs a little quality. The old file is stored for a day:
-viewers can finish it, and 'streamgate video undo' brings it back. Copies of a traced file can be
-traced only while it is stored, so pass --keep-previous if you may need that.`,
+viewers can finish it, and 'streamgate video undo' brings it back. A traced file is kept for 400
+days, so that its copies can be traced, unless you pass --drop-previous.`,
 		Example: "  streamgate video trim hd2k4... --from 4:12 --to 1:31:05 --wait",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			body, err := f.request(d, api)
+			body, err := f.request()
 			if err != nil {
 				return err
 			}
 			body["drop_previous"] = dropPrevious
-			body["keep_previous"] = keepPrevious
+			if keepPrevious != nil {
+				body["keep_previous"] = *keepPrevious
+			}
 			ctx, id := cmd.Context(), model.VideoID(args[0])
 			return api.With(func(c *client.Client) error {
 				v := videoForWarnings(ctx, c, args[0])
@@ -240,7 +239,7 @@ then a copy of the whole video, with the same title, description and poster.`,
 		Example: "  streamgate video clip hd2k4... --from 1:30 --to 4:00 --title 'The first knot' --wait\n  streamgate video clip hd2k4... --series 7vq3... --wait",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			f.from.given = f.from.given || series != "" // a copy needs no times
-			body, err := f.request(d, api)
+			body, err := f.request()
 			if err != nil {
 				return err
 			}
@@ -272,7 +271,8 @@ func videoTrailerCmd(d Deps, api *kit.API) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "trailer VIDEO --first TIME", Short: "Make a video's first minutes its trailer", Args: cobra.ExactArgs(1),
 		Long: `Make a public, unlisted video of the beginning of VIDEO, set it as the trailer, and print its
-id. It is published only while VIDEO is published or announced, and is deleted with it.
+id. It is published only while VIDEO is published or announced, and is deleted with it or with the
+footage that it shows.
 
 Any other public video can be a trailer too: see --trailer of 'video set' and 'series set'.`,
 		Example: "  streamgate video trailer hd2k4... --first 3m --wait",
@@ -280,7 +280,7 @@ Any other public video can be a trailer too: see --trailer of 'video set' and 's
 			if !first.given {
 				return kit.Usagef("want --first with the trailer's length, such as 3m")
 			}
-			if err := first.checkClear(d, api, "--first"); err != nil {
+			if err := first.checkClear("--first"); err != nil {
 				return err
 			}
 			ctx := cmd.Context()

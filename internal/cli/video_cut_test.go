@@ -20,11 +20,11 @@ func tracedVideo(sent *string) http.HandlerFunc {
 				`"undo_default":true,"gate_changed":true,"undo_warnings":["the gate has changed"]}]}`)
 			return
 		}
-		fmt.Fprint(w, `{"id":"v1","traced":true,"manifest":{"duration":130000000000},"previous":[{}],"replaced":{}}`)
+		fmt.Fprint(w, `{"id":"v1","traced":true,"manifest":{"traced":true,"duration":130000000000},"previous":[{}],"replaced":{}}`)
 	}
 }
 
-func TestAnAmbiguousTimeIsRefusedAtATerminal(t *testing.T) {
+func TestAnAmbiguousTimeIsRefusedAlsoInAScript(t *testing.T) {
 	for args, want := range map[string]string{
 		"trim v1 --to 1.30 --yes":    "write 1:30 for minutes and seconds, or 1.3s for seconds",
 		"clip v1 --from 1,30":        "write 1:30 for minutes and seconds, or 1.3s for seconds",
@@ -38,7 +38,7 @@ func TestAnAmbiguousTimeIsRefusedAtATerminal(t *testing.T) {
 		"trim v1 --to 1:02.30 --yes": "",
 	} {
 		var sent string
-		_, _, errs := callWith(t, strings.NewReader(""), tracedVideo(&sent), strings.Fields("video "+args)...)
+		_, _, errs := callWith(t, nil, tracedVideo(&sent), strings.Fields("video "+args)...)
 		if isRefused := sent == ""; isRefused != (want != "") || !strings.Contains(errs, want) {
 			t.Errorf("%s: sent %q: %s", args, sent, errs)
 		}
@@ -48,9 +48,8 @@ func TestAnAmbiguousTimeIsRefusedAtATerminal(t *testing.T) {
 func TestChangesOfATracedFileAskAtATerminalAndWarnScripts(t *testing.T) {
 	for args, want := range map[string]string{
 		"trim v1 --to 1.3s":                                        "This keeps 0:01 of 2:10",
-		"trim v1 --from 10":                                        "pass --keep-previous",
+		"trim v1 --from 10":                                        "The old file is kept for 400 days",
 		"trim v1 --from 10 --drop-previous":                        "cannot be undone, and their copies cannot be traced",
-		"replace v1 https://films.example/new.mp4":                 "pass --keep-previous",
 		"trim v1 --from 10 --keep-previous":                        "This deletes file 1 (3:20). It cannot be brought back, and its copies cannot be traced",
 		"replace v1 https://films.example/new.mp4 --keep-previous": "video keep-previous v1 --file 1",
 		"drop-previous v1":                                         "file 1 (3:20). It cannot be brought back, and its copies cannot be traced",
@@ -68,6 +67,24 @@ func TestChangesOfATracedFileAskAtATerminalAndWarnScripts(t *testing.T) {
 			isScript := keyboard == nil
 			if (sent != "") != isScript || !strings.Contains(errs, want) || strings.Contains(sent, "use_current_gate") {
 				t.Errorf("%s, in a script %v: sent %q: %s", args, isScript, sent, errs)
+			}
+		}
+	}
+}
+
+func TestTheOriginDecidesAboutKeepingUnlessTheFlagIsGiven(t *testing.T) {
+	for flag, want := range map[string]string{"": "", "--keep-previous": `"keep_previous":true`, "--keep-previous=false": `"keep_previous":false`} {
+		for _, command := range []string{"trim v1 --from 10", "undo v1", "replace v1 https://films.example/new.mp4"} {
+			var sent string
+			refuse := func(w http.ResponseWriter, r *http.Request) { // so that no command waits for progress
+				if r.Method == http.MethodPost {
+					w.WriteHeader(http.StatusForbidden)
+				}
+				tracedVideo(&sent)(w, r)
+			}
+			callWith(t, nil, refuse, strings.Fields("video "+command+" "+flag)...)
+			if sent == "" || !strings.Contains(sent, want) || strings.Contains(sent, "keep_previous") != (flag != "") {
+				t.Errorf("%s %s: sent %q", command, flag, sent)
 			}
 		}
 	}

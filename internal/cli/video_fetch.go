@@ -29,7 +29,7 @@ type fetchRequest struct {
 	Listed       bool            `json:"listed,omitempty"`
 	AV1          *bool           `json:"av1,omitempty"`
 	Trace        bool            `json:"trace,omitempty"`
-	KeepPrevious bool            `json:"keep_previous,omitempty"`
+	KeepPrevious *bool           `json:"keep_previous,omitempty"`
 }
 
 // fetch is send for an address.

@@ -27,10 +27,11 @@ func videoReplaceCmd(d Deps, api *kit.API) *cobra.Command {
 who are watching it can finish, unless you run 'streamgate video drop-previous'. Captions and
 chapters are kept. If the new file has another length, the command says so before it uploads,
 and the captions are flagged for review. Viewers do not see what lies after the new end.
-A poster that you chose stays too, even if it is a frame of the old file.
+A poster or a trailer that was made from the old file is deleted. A wider gate that you set
+meanwhile takes effect with the new file.
 
-The old file is stored for a day, in which 'streamgate video undo' brings it back. Copies of a
-traced file can be traced only while it is stored, so pass --keep-previous if you may need that.
+The old file is stored for a day, in which 'streamgate video undo' brings it back. A traced
+file is kept for 400 days, so that its copies can be traced.
 
 A video that has no file, or one that failed, gets FILE as its first. This ends its
 unfinished upload. FILE can also be an address, which the origin fetches.`,
@@ -70,7 +71,7 @@ unfinished upload. FILE can also be an address, which the origin fetches.`,
 type newFile struct {
 	video, path  string // the path may be an address
 	audioTracks  string
-	keepPrevious bool
+	keepPrevious *bool
 }
 
 // sendReplacement gives a video a file, and returns the record that has got it. V is from videoForWarnings.
@@ -145,8 +146,8 @@ type uploadTarget struct {
 func findUploadTarget(ctx context.Context, c *client.Client, f newFile) (to uploadTarget, err error) {
 	id := f.video
 	path := client.Path("/v1/videos/%s:replace", id)
-	if f.keepPrevious {
-		path += "?keep_previous=true"
+	if f.keepPrevious != nil {
+		path += fmt.Sprint("?keep_previous=", *f.keepPrevious)
 	}
 	err = c.Call(ctx, http.MethodPost, path, nil, &to)
 	if err == nil || fault.KindOf(err) != fault.Conflict {
@@ -166,10 +167,7 @@ func videoDropPreviousCmd(d Deps, api *kit.API) *cobra.Command {
 	cmd := videoSummaryCmd(d, api, "drop-previous", "Delete the files that were replaced, and end their sessions", "POST", "/v1/videos/%s:dropPrevious")
 	cmd.Long = `Delete the files that were replaced, and end their sessions. They cannot be brought back with
 'streamgate video undo', and their copies cannot be traced afterwards. Files that you keep for
-tracing only lose their sessions: see 'streamgate video keep-previous --release'.
-
-A poster that you chose stays, even if it is a frame of a deleted file: change it with
-'streamgate video poster'.`
+tracing only lose their sessions: see 'streamgate video keep-previous --release'.`
 	confirm := api.Confirming(cmd)
 	drop := cmd.RunE
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {

@@ -93,6 +93,9 @@ func printVideo(w io.Writer, v model.Video, files ...model.FileStatus) error {
 	if v.Replacement != "" {
 		line("new file", "streamgate video progress %s --new-file", v.ID)
 	}
+	if v.NextGate != nil {
+		line("next gate", "admits more viewers once the new file %s is ready; if that was given up, set the gate again", v.NextGate.Replacement)
+	}
 	for _, f := range files {
 		line("earlier file", "%s", earlier.Describe(v.ID, f))
 	}

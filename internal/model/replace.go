@@ -15,6 +15,22 @@ type Replaces struct {
 	FirstWindow int     `json:"first_key_window"` // of the manifest
 	// KeepPrevious keeps the replaced file for tracing.
 	KeepPrevious bool `json:"keep_previous,omitempty"`
+	// Recording is true if the file is the video's own show, transcoded. It has the same footage.
+	Recording bool `json:"recording,omitempty"`
+}
+
+// NextGate takes effect with the file of one replacement, and never if that is given up.
+type NextGate struct {
+	Replacement VideoID         `json:"replacement"`
+	Gate        json.RawMessage `json:"gate,omitempty"`
+	// Free makes the video a free episode, whatever Gate is.
+	Free bool `json:"free,omitempty"`
+}
+
+// Frame is a moment of a video's file.
+type Frame struct {
+	File    int     `json:"file"` // Manifest.Number
+	Seconds float64 `json:"at_seconds"`
 }
 
 // Replaced says when a video got its current file, and what of the video did not fit that file.
@@ -25,6 +41,9 @@ type Replaced struct {
 	RestoredFile int `json:"restored_file,omitempty"`
 	// PreviousDeletedAt is when the replaced file was deleted.
 	PreviousDeletedAt time.Time `json:"previous_deleted_at,omitzero"`
+	// SameStartSince is since when the video has begun with the same footage. It is zero if a release up to 0.6
+	// replaced the file.
+	SameStartSince time.Time `json:"same_start_since,omitzero"`
 }
 
 // OldCut is the content that a video had before its file was replaced. Viewers who had begun with it finish it.
@@ -38,6 +57,18 @@ type KeptFile struct {
 	File  int       `json:"file"` // Manifest.Number
 	Root  string    `json:"root"`
 	Until time.Time `json:"until"`
+}
+
+// MaxKept is how many files of a video are kept for tracing. Each takes twice the space of an unmarked file.
+const MaxKept = 5
+
+// KeepsFile reports whether a change of the video's file keeps the current one for tracing. Choice is the creator's, nil
+// for the default.
+func (v Video) KeepsFile(choice *bool) bool {
+	if choice != nil {
+		return *choice
+	}
+	return v.HasTracedFile() && len(v.Kept) < MaxKept
 }
 
 // StoredFile is a file that a video had before a trim, a replacement or an undo.
@@ -83,8 +114,8 @@ type Undo struct {
 	File int `json:"file,omitempty"` // 0 for the one that the current file replaced
 	// UseCurrentGate accepts that the gate has changed since that file was replaced.
 	UseCurrentGate bool `json:"use_current_gate,omitempty"`
-	// KeepPrevious keeps the current file for tracing.
-	KeepPrevious bool `json:"keep_previous,omitempty"`
+	// KeepPrevious is the choice for Video.KeepsFile.
+	KeepPrevious *bool `json:"keep_previous,omitempty"`
 }
 
 // EarlierRoots returns the roots of the earlier files that are stored, each once.

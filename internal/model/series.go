@@ -23,6 +23,8 @@ type Series struct {
 	// Gate is the gate of all its videos but the free ones. Without one, each video has its own.
 	Gate       json.RawMessage  `json:"gate,omitempty"`
 	Visibility SeriesVisibility `json:"visibility,omitempty"`
+	// DefaultVisibility is true until the creator chooses one. Until then, Visibility follows the gate.
+	DefaultVisibility bool `json:"default_visibility,omitempty"`
 	// Trailer is as in PublicDetails, and stands for that of episodes without their own.
 	Trailer VideoID `json:"trailer,omitempty"`
 	// Videos is the order as of OrderedAt. Videos that have joined since then follow, and those that have left do not count.

@@ -38,6 +38,14 @@ func (e Excerpt) Range() (from, to time.Duration) {
 	return time.Duration(e.From * float64(time.Second)), time.Duration(e.To * float64(time.Second))
 }
 
+// Trim returns the part of its own previous file that the video was cut down to, nil if its file is not such a part.
+func (s Supply) Trim(of VideoID) *Excerpt {
+	if s.Excerpt == nil || s.Excerpt.Video != of {
+		return nil
+	}
+	return s.Excerpt
+}
+
 // IsAllOf reports whether the excerpt has every frame of a file.
 func (e Excerpt) IsAllOf(m *Manifest) bool {
 	return e.From == 0 && e.To > m.Duration.Seconds()-0.5/m.Renditions[0].FrameRate

@@ -27,12 +27,16 @@ type Video struct {
 	// Playable is true if viewers can watch the video, or the part of it that is ready. The catalog sets it.
 	Playable bool            `json:"playable,omitempty"`
 	Gate     json.RawMessage `json:"gate,omitempty"` // in the form of gate.Read
+	// NextGate is a wider gate that was set while a new file was being prepared.
+	NextGate *NextGate `json:"next_gate,omitempty"`
 	// Publish is true if the video is to be published as soon as it is packaged and gated.
 	Publish bool `json:"publish"`
 	// Listed is true if the edges' home page lists the video.
 	Listed bool `json:"listed"`
 	// Poster is the creator's picture, nil for the default one.
 	Poster *Blob `json:"poster,omitempty"`
+	// PosterFrame is set if Poster was taken from the video.
+	PosterFrame *Frame `json:"poster_frame,omitempty"`
 	// Offer tells refused viewers where they get a pass; nil for nowhere.
 	Offer *Offer `json:"offer,omitempty"`
 	// Sites are the sites whose pages may show the video, besides those of the creator's list for

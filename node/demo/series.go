@@ -60,7 +60,8 @@ func (d *demo) publishSeries(ctx context.Context, c *client.Client, episodes []*
 	var series struct {
 		ID model.SeriesID `json:"id"`
 	}
-	if err := c.Call(ctx, "POST", "/v1/series", map[string]any{"title": film.SeriesTitle, "description": film.SeriesDescription}, &series); err != nil {
+	in := map[string]any{"title": film.SeriesTitle, "description": film.SeriesDescription, "visibility": model.SeriesByEpisodes}
+	if err := c.Call(ctx, "POST", "/v1/series", in, &series); err != nil {
 		return err
 	}
 	d.state.Series, d.state.EpisodesLeft = series.ID, cmp.Or(d.Episodes, len(film.Episodes()))

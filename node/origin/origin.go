@@ -278,7 +278,7 @@ func (r *role) buildPipeline(ctx context.Context) error {
 	records := transcribedCatalog{recordingCatalog{r.catalog, r.history.local}, r}
 	if r.videos, err = video.New(r.Kit.System, video.Ports{Catalog: records, Prober: r.pipeline, Planner: r.pipeline,
 		Chunks: r.pool, Packager: markingPackager{r.pipeline, r.history.History}, Janitor: r.pipeline,
-		Supplier: supplier{r}, AV1ByDefault: c.AV1}, r.Log, video.NewMetrics(r.Metrics)); err != nil {
+		Supplier: supplier{r}, ParseGate: r.ParseGate, AV1ByDefault: c.AV1}, r.Log, video.NewMetrics(r.Metrics)); err != nil {
 		return err
 	}
 	if err := r.buildTranscription(); err != nil {

@@ -151,7 +151,7 @@ func (s showVideos) Transcode(ctx context.Context, v model.Video, size int64, fi
 	if err := s.uploads.Room(ctx, size); err != nil && v.Replacement == "" {
 		return err
 	}
-	next, err := s.Replace(ctx, v.ID, false)
+	next, err := s.role.videos.ReplaceWithRecording(ctx, v.ID)
 	if err != nil {
 		return err
 	}

@@ -89,7 +89,8 @@ func (v videos) takeSeriesGate(ctx context.Context, id model.VideoID, e model.Vi
 		return err
 	case gate == nil && e.Free != nil && (*e.Free || was.IsFree()):
 		return errNoSeriesGate
-	case gate != nil && !next.IsFree():
+	case next.IsFree() && string(was.Gate) == model.PublicGate:
+	case gate != nil: // also for a video that becomes free, which may have to wait for its new file
 		_, err = v.role.videos.SetGate(ctx, id, gate)
 	}
 	return err
@@ -144,7 +145,7 @@ func (v videos) SupplyFrom(ctx context.Context, id model.VideoID, from model.Sup
 	return v.linked(v.role.videos.SupplyFrom(ctx, id, from))
 }
 
-func (v videos) Replace(ctx context.Context, id model.VideoID, keepPrevious bool) (model.Video, error) {
+func (v videos) Replace(ctx context.Context, id model.VideoID, keepPrevious *bool) (model.Video, error) {
 	return v.role.videos.Replace(ctx, id, keepPrevious)
 }
 

@@ -21,10 +21,11 @@ func (s *Server) getGate(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	if len(v.Gate) == 0 {
+	gate := s.gateAsSet(r.Context(), v)
+	if len(gate) == 0 {
 		return fault.New("origin/api.getGate", fault.NotFound, "the video has no gate: PUT one")
 	}
-	return rest.Send(w, http.StatusOK, v.Gate)
+	return rest.Send(w, http.StatusOK, gate)
 }
 
 // putGate answers PUT /v1/videos/{video}/gate; the body is the gate.
@@ -52,14 +53,16 @@ func (s *Server) putGate(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 
-	warnings = append(warnings, s.shop.GateWarnings(r.Context(), before, v.Gate)...)
-	warnings = append(warnings, s.replacementWarnings(r.Context(), v)...)
+	warnings = append(warnings, s.shop.GateWarnings(r.Context(), before, gate)...)
+	if v.NextGate != nil {
+		warnings = append(warnings, rest.Warning{Detail: "the gate admits more viewers only once the video's new file is ready"})
+	}
 	if len(warnings) == 0 {
-		return rest.Send(w, http.StatusOK, v.Gate)
+		return rest.Send(w, http.StatusOK, gate)
 	}
 	out := map[string]any{}
 	var set map[string]json.RawMessage
-	if err := json.Unmarshal(v.Gate, &set); err != nil {
+	if err := json.Unmarshal(gate, &set); err != nil {
 		return fault.Wrap("origin/api.putGate", err)
 	}
 	for name, value := range set {

@@ -22,8 +22,8 @@ type fetchRequest struct {
 	URL         string        `json:"url"`
 	AudioTracks string        `json:"audio_tracks"`
 	Video       model.VideoID `json:"video"`
-	// KeepPrevious keeps the file that Video has for tracing.
-	KeepPrevious bool `json:"keep_previous"`
+	// KeepPrevious is the choice for model.Video.KeepsFile.
+	KeepPrevious *bool `json:"keep_previous"`
 	// The rest describes a new video.
 	Title  *string         `json:"title"`
 	Gate   json.RawMessage `json:"gate"`

@@ -1,7 +1,6 @@
 package api
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"net/http"
@@ -37,7 +36,7 @@ type Videos interface {
 	SetCommonSites(ctx context.Context, creator string, sites []model.Site) error
 	CommonSites(ctx context.Context, creator string) ([]model.Site, error)
 	// Replace returns the record to which a new file for the video is uploaded.
-	Replace(ctx context.Context, id model.VideoID, keepPrevious bool) (model.Video, error)
+	Replace(ctx context.Context, id model.VideoID, keepPrevious *bool) (model.Video, error)
 	// SupplyFrom makes the origin get the file of a video that has none.
 	SupplyFrom(ctx context.Context, id model.VideoID, from model.Supply) (model.Video, error)
 	EarlierFiles
@@ -176,26 +175,30 @@ func (s *Server) replace(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	keep := cmp.Or(r.URL.Query().Get("keep_previous"), "false")
-	if keep != "true" && keep != "false" {
-		return fault.At("origin/api.replace", fault.Invalid, "keep_previous", "%.20q: want true or false", keep)
+	var keep *bool
+	switch text := r.URL.Query().Get("keep_previous"); text {
+	case "":
+	case "true", "false":
+		keep = new(text == "true")
+	default:
+		return fault.At("origin/api.replace", fault.Invalid, "keep_previous", "%.20q: want true or false", text)
 	}
-	made, err := s.Videos.Replace(r.Context(), id, keep == "true")
+	made, err := s.Videos.Replace(r.Context(), id, keep)
 	if err != nil {
 		return err
 	}
 	return rest.Send(w, http.StatusCreated, map[string]any{"video": made.ID, "upload": "/v1/uploads", "metadata": map[string]model.VideoID{"video": made.ID}})
 }
 
-// replacementWarnings warns a creator who sets a gate that may be meant for a file that is not ready yet.
-func (s *Server) replacementWarnings(ctx context.Context, v model.Video) []rest.Warning {
-	if v.Replacement == "" || !v.Playable {
-		return nil
+// gateAsSet returns the gate that waits for a video's new file, or else its gate.
+func (s *Server) gateAsSet(ctx context.Context, v model.Video) json.RawMessage {
+	if v.NextGate == nil || v.NextGate.Free {
+		return v.Gate
 	}
-	if _, err := s.Videos.Get(ctx, v.Replacement); err != nil { // it was given up
-		return nil
+	if _, err := s.Videos.Get(ctx, v.NextGate.Replacement); err != nil { // it was given up
+		return v.Gate
 	}
-	return []rest.Warning{{Detail: "the video's new file is not ready yet: until it is, this gate applies to the old file"}}
+	return v.NextGate.Gate
 }
 
 // publish answers POST /v1/videos/{video}:publish and :unpublish.

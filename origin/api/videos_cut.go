@@ -131,8 +131,12 @@ func (s *Server) copyVideo(ctx context.Context, v model.Video, e model.Excerpt, 
 		return made, err
 	}
 
+	var at *float64
+	if v.PosterFrame != nil {
+		at = &v.PosterFrame.Seconds
+	}
 	// The poster is stored again, because a blob is deleted with its video.
-	if err := s.Posters.ChoosePicture(ctx, made.ID, picture); err != nil {
+	if err := s.Posters.ChoosePicture(ctx, made.ID, picture, at); err != nil {
 		notDeleted := s.Videos.Delete(context.WithoutCancel(ctx), made.ID) // or a retry would leave two copies
 		return made, errors.Join(err, notDeleted)
 	}

@@ -100,11 +100,11 @@ func (v *videos) CommonSites(ctx context.Context, creator string) ([]model.Site,
 	return v.cat.CommonSites(ctx, creator)
 }
 
-func (v *videos) Replace(ctx context.Context, id model.VideoID, keepPrevious bool) (model.Video, error) {
+func (v *videos) Replace(ctx context.Context, id model.VideoID, keepPrevious *bool) (model.Video, error) {
 	if _, err := v.Get(ctx, id); err != nil {
 		return model.Video{}, err
 	}
-	return v.Create(ctx, model.Video{Replaces: &model.Replaces{Video: id, KeepPrevious: keepPrevious}})
+	return v.Create(ctx, model.Video{Replaces: &model.Replaces{Video: id, KeepPrevious: keepPrevious != nil && *keepPrevious}})
 }
 
 func (v *videos) SupplyFrom(ctx context.Context, id model.VideoID, from model.Supply) (model.Video, error) {

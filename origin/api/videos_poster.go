@@ -18,7 +18,7 @@ import (
 type Posters interface {
 	// Poster returns a JPEG, or NotFound if there is none.
 	Poster(ctx context.Context, id model.VideoID) ([]byte, error)
-	ChoosePicture(ctx context.Context, id model.VideoID, picture []byte) error
+	ChoosePicture(ctx context.Context, id model.VideoID, picture []byte, at *float64) error
 	// Picture returns the JPEG that ChoosePicture would make the poster.
 	Picture(ctx context.Context, picture []byte) ([]byte, error)
 	ChooseFrame(ctx context.Context, id model.VideoID, at time.Duration) error
@@ -95,7 +95,7 @@ func (s *Server) putPoster(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return rest.NoContent(w, s.Posters.ChoosePicture(ctx, id, picture))
+	return rest.NoContent(w, s.Posters.ChoosePicture(ctx, id, picture, nil))
 }
 
 func withPosterTime(w http.ResponseWriter, r *http.Request) (context.Context, context.CancelFunc) {

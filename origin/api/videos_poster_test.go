@@ -23,7 +23,7 @@ import (
 )
 
 // SetPoster implements poster.Setter.
-func (v *videos) SetPoster(ctx context.Context, id model.VideoID, b *model.Blob) (model.Video, error) {
+func (v *videos) SetPoster(ctx context.Context, id model.VideoID, b *model.Blob, _ *model.Frame) (model.Video, error) {
 	return v.change(ctx, id, func(m *model.Video) { m.Poster = b })
 }
 

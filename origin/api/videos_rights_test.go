@@ -40,24 +40,26 @@ func (v *videos) ReleaseFile(ctx context.Context, id model.VideoID, _ int) (mode
 	return v.cat.Get(ctx, id)
 }
 
-func TestCreatorDropsEarlierFilesAndIsWarnedOfAnEarlyGate(t *testing.T) {
+func TestCreatorDropsEarlierFilesAndReadsTheGateThatWaits(t *testing.T) {
 	w := open(t, cluster{})
 	w.want(201, nil, "POST", "/v1/videos", `{"title":"The new file"}`)
-	_, err := w.catalog.Create(t.Context(), model.Video{ID: "film", State: model.Published, Manifest: &model.Manifest{Renditions: []model.RenditionContent{}}, Replacement: "made1", Previous: []model.OldCut{{Root: "old"}}})
+	_, err := w.catalog.Create(t.Context(), model.Video{ID: "film", State: model.Published,
+		Manifest: &model.Manifest{Renditions: []model.RenditionContent{}}, Gate: []byte(`{"allow":[]}`),
+		NextGate: &model.NextGate{Replacement: "made1", Gate: []byte(model.PublicGate)}, Previous: []model.OldCut{{Root: "old"}}})
 	must(t, err)
 	var v model.Video
 	if w.want(200, &v, "POST", "/v1/videos/film:dropPrevious", ""); v.ID != "film" || len(v.Previous) != 0 {
 		t.Errorf("%+v", v)
 	}
 	w.want(404, nil, "POST", "/v1/videos/none:dropPrevious", "")
-	warned := func() bool {
-		return strings.Contains(string(w.want(200, nil, "PUT", "/v1/videos/film/gate", `{"public":true}`).Bytes), "applies to the old file")
+	readsPublic := func() bool {
+		return strings.Contains(string(w.want(200, nil, "GET", "/v1/videos/film/gate", "").Bytes), "public")
 	}
-	if !warned() {
-		t.Error("no warning while the new file is prepared")
+	if !readsPublic() {
+		t.Error("the gate is not the one that was set")
 	}
-	if w.want(204, nil, "DELETE", "/v1/videos/made1", ""); warned() {
-		t.Error("a warning after the new file was given up")
+	if w.want(204, nil, "DELETE", "/v1/videos/made1", ""); readsPublic() {
+		t.Error("the gate is that of a file that was given up")
 	}
 }
 

@@ -77,7 +77,7 @@ func (s *Server) readSeriesEdit(w http.ResponseWriter, r *http.Request) (edit fu
 			one.Gate = s.shop.WithSeats(gate, one.Gate)
 		}
 		if in.Visibility != nil {
-			one.Visibility = *in.Visibility
+			one.Visibility, one.DefaultVisibility = *in.Visibility, false
 		}
 		if in.Trailer.Given {
 			if err := s.checkSeriesTrailer(r.Context(), in.Trailer.Value, *one); err != nil {
@@ -101,6 +101,7 @@ type seriesAnswer struct {
 // briefSeries returns a series as lists have it, without its videos.
 func (s *Server) briefSeries(one model.Series) seriesAnswer {
 	one.Videos, one.OrderedAt, one.Visibility = nil, time.Time{}, cmp.Or(one.Visibility, model.SeriesByLink)
+	one.DefaultVisibility = false // answers have only the result
 	out := seriesAnswer{Series: one}
 	if pages, ok := s.Series.(seriesPages); ok {
 		out.WatchURL = pages.URL(one.ID)

@@ -25,7 +25,7 @@ func TestSeriesAndBatchesChangeManyVideos(t *testing.T) {
 		t.Errorf("%+v", out)
 	}
 	w.want(200, &s, "PATCH", "/v1/series/"+string(s.ID), `{"videos":["made2"],"description":"Six lessons"}`)
-	if fmt.Sprint(s.Videos) != "[made2 made1]" || s.Visibility != model.SeriesByEpisodes || s.Title != "Course" {
+	if fmt.Sprint(s.Videos) != "[made2 made1]" || s.Visibility != model.SeriesByLink || s.Title != "Course" {
 		t.Errorf("%+v", s)
 	}
 	for body, field := range map[string]string{`{"videos":["made1","made3"]}`: "/videos/1", `{"visibility":"secret"}`: "/visibility"} {
@@ -51,4 +51,26 @@ func TestSeriesAndBatchesChangeManyVideos(t *testing.T) {
 	}
 	w.want(204, nil, "DELETE", "/v1/series/"+string(s.ID), "")
 	w.want(404, nil, "PATCH", "/v1/series/"+string(s.ID), `{"title":"x"}`)
+}
+
+func TestVideosLeadToTheirSeriesByDefaultOnlyWhileItsGateProtectsThem(t *testing.T) {
+	gated := `{"gate":` + courseGate + `}`
+	w := open(t, cluster{})
+	var s model.Series
+	w.want(201, &s, "POST", "/v1/series", `{"title":"Clients"}`)
+
+	for _, step := range [][2]string{
+		{`{"title":"My clients"}`, "link"},
+		{gated, "episodes"},
+		{`{"gate":{"public":true}}`, "link"},
+		{gated, "episodes"},
+		{`{"gate":null}`, "link"},
+		{`{"visibility":"link"}`, "link"},
+		{gated, "link"},
+		{`{"visibility":"episodes","gate":null}`, "episodes"},
+	} {
+		if w.want(200, &s, "PATCH", "/v1/series/"+string(s.ID), step[0]); string(s.Visibility) != step[1] {
+			t.Errorf("after %s: %s, want %s", step[0], s.Visibility, step[1])
+		}
+	}
 }

@@ -60,6 +60,7 @@ type indexed struct {
 	Kept        []model.KeptFile `json:"kept"`
 	Show        *model.Show      `json:"show"`
 	Replaces    *model.Replaces  `json:"replaces"`
+	Replaced    *model.Replaced  `json:"replaced"`
 	Gate        json.RawMessage  `json:"gate"`
 	Offer       *model.Offer     `json:"offer"`
 	model.Supply
@@ -75,7 +76,7 @@ type indexed struct {
 
 func indexedOf(v model.Video) indexed {
 	return indexed{ID: v.ID, Title: v.Title, Description: v.Description, Creator: v.Creator, State: v.State, Listed: v.Listed, Series: v.Series,
-		Free: v.Free, JoinedAt: v.JoinedAt, Publish: v.Publish, Announce: v.Announce, Show: v.Show, Offer: v.Offer, AV1: v.AV1Status,
+		Replaced: v.Replaced, Free: v.Free, JoinedAt: v.JoinedAt, Publish: v.Publish, Announce: v.Announce, Show: v.Show, Offer: v.Offer, AV1: v.AV1Status,
 		Supply: v.Supply, Trailer: v.Trailer, TrailerOf: v.TrailerOf, Sites: v.Sites, Traced: v.Traced, Kept: v.Kept, HasManifest: v.Manifest != nil,
 		ExternalID: v.ExternalID, PublishAt: v.PublishAt, Previous: v.Previous, Replaces: v.Replaces, Gate: v.Gate, Pending: v.CaptionsPending, CreatedAt: v.CreatedAt, UpdatedAt: v.UpdatedAt}
 }

@@ -12,7 +12,36 @@ type Opening struct {
 	Publish bool
 	Sites   []model.Site
 	Film    Film
+	Footage Footage
 }
+
+// Footage says whether a film still has what its opening shows.
+type Footage int
+
+// The states of an opening's footage.
+const (
+	FootageKept Footage = iota
+	FootageRemoved
+	// FootageUnknown means that a release up to 0.6 has changed the film's file since, without recording how.
+	FootageUnknown
+)
+
+func footageOf(opening, film *entry) Footage {
+	part, replaced := opening.Excerpt, film.Replaced
+	trim := film.Trim(film.ID)
+	switch {
+	case part == nil || replaced == nil: // the opening has a file of its own, or the film its first one
+		return FootageKept
+	case opening.CreatedAt.Before(replaced.SameStartSince), trim != nil && part.To > trim.To-trim.From+roundingSeconds:
+		return FootageRemoved
+	case replaced.SameStartSince.IsZero() && opening.CreatedAt.Before(replaced.At):
+		return FootageUnknown
+	}
+	return FootageKept
+}
+
+// roundingSeconds is less than any frame lasts.
+const roundingSeconds = 0.001
 
 // Film is the video of an Opening.
 type Film struct {
@@ -35,11 +64,12 @@ func (c *Catalog) Openings() (out []Opening, err error) {
 		if e.TrailerOf == "" {
 			continue
 		}
-		film := Film{ID: e.TrailerOf, Missing: true}
+		film, footage := Film{ID: e.TrailerOf, Missing: true}, FootageKept
 		if f := c.index.byID[e.TrailerOf]; f != nil {
 			film = Film{ID: f.ID, Visible: f.isVisible(), Trailer: f.Trailer, Series: f.Series, Sites: slices.Clone(f.Sites)}
+			footage = footageOf(e, f)
 		}
-		out = append(out, Opening{ID: e.ID, Publish: e.Publish, Sites: slices.Clone(e.Sites), Film: film})
+		out = append(out, Opening{ID: e.ID, Publish: e.Publish, Sites: slices.Clone(e.Sites), Film: film, Footage: footage})
 	}
 	return out, nil
 }

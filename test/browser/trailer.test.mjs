@@ -244,7 +244,7 @@ step('it plays in an embed and in the countdown, and is not offered once it is g
 step('a clip is a new draft', async () => {
   await studio.press('Choose the part to keep');
   await section('Trim').getByLabel('Start', { exact: true }).fill('0:10');
-  await reads('Its public trailer keeps the old beginning');
+  await reads('If this removes anything that its trailer shows');
   await guide.press(page, 'Save as a new clip');
   await studio.heading('Harbour night (clip)').waitFor();
   await reads('0:04, 640 × 360', transcoding);

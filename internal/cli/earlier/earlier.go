@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"strconv"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -51,18 +52,23 @@ func name(f model.FileStatus) string {
 
 func date(t time.Time) string { return t.Local().Format(time.DateTime + " MST") }
 
-// KeepFlag adds --keep-previous to a command that replaces a file.
-func KeepFlag(cmd *cobra.Command, keep *bool) {
-	cmd.Flags().BoolVar(keep, "keep-previous", false, "keep the replaced file of a traced video for 400 days, so that its copies can be traced")
+// KeepFlag adds --keep-previous to a command that replaces a file. Without the flag, keep stays nil.
+func KeepFlag(cmd *cobra.Command, keep **bool) {
+	usage := "keep the replaced file of a traced video for 400 days, so that its copies can be traced (the default; =false stores it for a day)"
+	cmd.Flags().BoolFunc("keep-previous", usage, func(text string) error {
+		choice, err := strconv.ParseBool(text)
+		*keep = &choice
+		return err
+	})
 }
 
-// TracingWarning says what replacing the file of v means for tracing, unless the creator keeps that file.
-func TracingWarning(v model.Video, keep bool) []string {
-	if !v.Traced || keep {
+// TracingWarning warns if the file of v cannot be kept for tracing, and the creator has not chosen what becomes of it.
+func TracingWarning(v model.Video, keep *bool) []string {
+	if !v.Traced || keep != nil || len(v.Kept) < model.MaxKept {
 		return nil
 	}
-	return []string{"This video is traced. Copies of its current file can be traced only while that file is stored, " +
-		"which is a day at most. To keep it, pass --keep-previous, or run in time: streamgate video keep-previous " + string(v.ID)}
+	return []string{"This video already keeps as many files as it can, so copies of its current file can be traced for only a day more. " +
+		"To make room: streamgate video keep-previous " + string(v.ID) + " --file NUMBER --release"}
 }
 
 // RoomWarning names the earlier file that a new file for v would delete, if any.

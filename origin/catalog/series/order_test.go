@@ -32,7 +32,7 @@ func newCourse(t *testing.T) *course {
 	must(t, err)
 	c := &course{videos: &videos{Catalog: cat}, t: t}
 	c.service = series.New(cat, c.videos, zap.NewNop())
-	s, err := c.service.Create(t.Context(), model.Series{Title: "Course"})
+	s, err := c.service.Create(t.Context(), model.Series{Title: "Course", Visibility: model.SeriesByEpisodes})
 	must(t, err)
 	c.id = s.ID
 	return c

@@ -5,7 +5,6 @@ package series
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"crypto/rand"
 	"encoding/json"
@@ -18,6 +17,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/gate"
 )
 
 const (
@@ -102,7 +102,10 @@ func (s *Service) enforce(ctx context.Context, one model.Series) error {
 		return nil
 	}
 	return s.each(ctx, one.ID, func(ctx context.Context, v model.Video) error {
-		if v.IsFree() || bytes.Equal(v.Gate, one.Gate) {
+		// A gate that waits for a new file is not set again, or cancelling that file would open the old one.
+		isWaiting := v.NextGate != nil && bytes.Equal(v.NextGate.Gate, one.Gate)
+		hasNoOther := v.NextGate == nil || len(v.NextGate.Gate) == 0
+		if v.IsFree() || isWaiting || (hasNoOther && bytes.Equal(v.Gate, one.Gate)) {
 			return nil
 		}
 		_, err := s.videos.SetGate(ctx, v.ID, one.Gate)
@@ -132,8 +135,21 @@ func (s *Service) each(ctx context.Context, id model.SeriesID, change func(conte
 // Create makes a series. The caller has validated it.
 func (s *Service) Create(ctx context.Context, one model.Series) (model.Series, error) {
 	one.ID = model.SeriesID(strings.ToLower(rand.Text()[:idChars]))
-	one.Visibility = cmp.Or(one.Visibility, model.SeriesByEpisodes)
-	return s.PutSeries(ctx, one)
+	one.DefaultVisibility = one.Visibility == ""
+	return s.PutSeries(ctx, withVisibility(one))
+}
+
+// withVisibility applies the default visibility. Without a gate that protects all videos, a series may be a folder of
+// videos for different people, whose links must not lead to each other.
+func withVisibility(one model.Series) model.Series {
+	switch {
+	case !one.DefaultVisibility:
+	case len(one.Gate) == 0 || gate.IsPublic(one.Gate):
+		one.Visibility = model.SeriesByLink
+	default:
+		one.Visibility = model.SeriesByEpisodes
+	}
+	return one
 }
 
 // Change edits a series, and gives its gate to all its videos. If that fails for some of them, Run
@@ -146,7 +162,7 @@ func (s *Service) Change(ctx context.Context, id model.SeriesID, edit func(*mode
 		err = edit(&one)
 	}
 	if err == nil {
-		one, err = s.PutSeries(ctx, one)
+		one, err = s.PutSeries(ctx, withVisibility(one))
 	}
 	s.writing.Unlock()
 	if err != nil {

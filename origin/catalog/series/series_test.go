@@ -135,3 +135,15 @@ func TestOnlyFreeEpisodesKeepTheirGate(t *testing.T) {
 		t.Error("the free episode counts as having missed the gate")
 	}
 }
+
+func TestASeriesDoesNotOpenAnEpisodeWhoseGateWaitsForAFile(t *testing.T) {
+	c := newCourse(t)
+	gated, public := json.RawMessage(`{"allow":["0x1"]}`), json.RawMessage(model.PublicGate)
+	c.add(model.Video{ID: "v", Gate: gated, NextGate: &model.NextGate{Replacement: "cancelled", Gate: public}})
+
+	_, err := c.service.Change(t.Context(), c.id, func(s *model.Series) error { s.Gate = public; return nil })
+	must(t, err)
+	if v, err := c.Get(t.Context(), "v"); err != nil || string(v.Gate) != string(gated) {
+		t.Errorf("%s, %v", v.Gate, err)
+	}
+}

@@ -68,6 +68,9 @@ func (s *Service) follow(ctx context.Context, o catalog.Opening) error {
 		}
 		return s.videos.Delete(ctx, o.ID)
 	}
+	if o.Footage == catalog.FootageRemoved {
+		return s.videos.Delete(ctx, o.ID)
+	}
 	if !slices.Equal(o.Sites, o.Film.Sites) {
 		if _, err := s.videos.SetSites(ctx, o.ID, o.Film.Sites); err != nil {
 			return err
@@ -82,6 +85,9 @@ func (s *Service) follow(ctx context.Context, o catalog.Opening) error {
 
 // isWanted reports whether an opening is to be published.
 func (s *Service) isWanted(ctx context.Context, o catalog.Opening) (bool, error) {
+	if o.Footage != catalog.FootageKept {
+		return false, nil
+	}
 	if !o.Film.Visible || o.Film.Trailer == o.ID {
 		return o.Film.Visible, nil
 	}

@@ -2,7 +2,7 @@
 //
 // A trailer is a video of its own, with its own keys. One that is made from a film's first minutes is an opening, and
 // follows that film: it has the film's sites, is published only while viewers can find the film and it is in use, and is
-// deleted with the film. Run restores that after any change, also after a crash.
+// deleted with the film, or with any of the footage that it shows. Run restores that after any change, also after a crash.
 package trailer
 
 import (
@@ -125,6 +125,9 @@ func (s *Service) checkWanted(ctx context.Context, id model.VideoID) error {
 		}
 		if wanted, err := s.isWanted(ctx, o); err != nil || wanted {
 			return err
+		}
+		if o.Footage != catalog.FootageKept {
+			return fault.New("origin/catalog/trailer.PrepareToPublish", fault.Conflict, "video %s has another file now: make its trailer again", o.Film.ID)
 		}
 		return fault.New("origin/catalog/trailer.PrepareToPublish", fault.Conflict,
 			"this is the opening of video %s: it is published while it is that video's trailer, and that video is published or announced", o.Film.ID)

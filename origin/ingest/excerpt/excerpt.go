@@ -33,7 +33,7 @@ type Catalog interface {
 // Videos changes videos; *video.Videos implements it.
 type Videos interface {
 	Create(ctx context.Context, v model.Video) (model.Video, error)
-	Replace(ctx context.Context, id model.VideoID, keepPrevious bool) (model.Video, error)
+	Replace(ctx context.Context, id model.VideoID, keepPrevious *bool) (model.Video, error)
 	SupplyFrom(ctx context.Context, id model.VideoID, from model.Supply) (model.Video, error)
 	AddCaptions(ctx context.Context, id model.VideoID, c model.Caption) (model.Video, error)
 }
@@ -77,8 +77,8 @@ type Range struct {
 
 // OldFile says what becomes of the file that a trim replaces. With both fields, it is stored only for tracing.
 type OldFile struct {
-	Drop bool `json:"drop_previous"` // its viewers cannot finish it
-	Keep bool `json:"keep_previous"` // for tracing
+	Drop bool  `json:"drop_previous"` // its viewers cannot finish it
+	Keep *bool `json:"keep_previous"` // for tracing; nil for the default, which with Drop is false
 }
 
 // Trim starts to cut a video down to a range. It returns the record that prepares the new file.
@@ -97,6 +97,9 @@ func (s *Service) Trim(ctx context.Context, v model.Video, r Range, old OldFile)
 		if !hasNoFile {
 			return v, fault.New(op, fault.Conflict, "the video is getting a new file: trim it when that is ready")
 		}
+	}
+	if old.Drop && old.Keep == nil {
+		old.Keep = new(false)
 	}
 	next, err := s.Videos.Replace(ctx, v.ID, old.Keep)
 	if err != nil {

@@ -34,9 +34,9 @@ func (p *Posters) forEverybody(ctx context.Context, id model.VideoID, known cata
 	return p.usual(ctx, id, blurs, *known.Frame)
 }
 
-// ChoosePicture makes a picture the poster of a video.
-func (p *Posters) ChoosePicture(ctx context.Context, id model.VideoID, picture []byte) error {
-	return p.choose(ctx, id, func(model.Video) ([]byte, error) { return pack.Picture(ctx, p.Box, picture) })
+// ChoosePicture makes a picture the poster of a video. At is the time of the video's frame that it shows, nil for none.
+func (p *Posters) ChoosePicture(ctx context.Context, id model.VideoID, picture []byte, at *float64) error {
+	return p.choose(ctx, id, at, func(model.Video) ([]byte, error) { return pack.Picture(ctx, p.Box, picture) })
 }
 
 // Picture returns the poster that ChoosePicture would make, and stores nothing.
@@ -51,7 +51,7 @@ func (p *Posters) Picture(ctx context.Context, picture []byte) ([]byte, error) {
 
 // ChooseFrame makes a frame of a packaged video its poster.
 func (p *Posters) ChooseFrame(ctx context.Context, id model.VideoID, at time.Duration) error {
-	return p.choose(ctx, id, func(v model.Video) ([]byte, error) { return p.frameOf(ctx, v, at) })
+	return p.choose(ctx, id, new(at.Seconds()), func(v model.Video) ([]byte, error) { return p.frameOf(ctx, v, at) })
 }
 
 // Frame returns the poster that ChooseFrame would make, and stores nothing. It is not blurred, whatever the gate.
@@ -94,14 +94,14 @@ func (p *Posters) Unchoose(ctx context.Context, id model.VideoID) error {
 	if err != nil {
 		return fault.Wrap(op, err)
 	}
-	if _, err := p.Setter.SetPoster(ctx, id, nil); err != nil {
+	if _, err := p.Setter.SetPoster(ctx, id, nil, nil); err != nil {
 		return fault.Wrap(op, err)
 	}
 	return fault.Wrap(op, p.release(ctx, was, nil))
 }
 
 // choose makes a poster with draw, stores it and releases the previous one.
-func (p *Posters) choose(ctx context.Context, id model.VideoID, draw func(model.Video) ([]byte, error)) error {
+func (p *Posters) choose(ctx context.Context, id model.VideoID, at *float64, draw func(model.Video) ([]byte, error)) error {
 	const op = "origin/media/poster.choose"
 	done, err := p.takeTurn(ctx)
 	if err != nil {
@@ -120,7 +120,11 @@ func (p *Posters) choose(ctx context.Context, id model.VideoID, draw func(model.
 	if err != nil {
 		return fault.Wrap(op, err)
 	}
-	if _, err := p.Setter.SetPoster(ctx, id, &b); err != nil {
+	var frame *model.Frame
+	if at != nil {
+		frame = &model.Frame{File: was.Manifest.Number(), Seconds: *at}
+	}
+	if _, err := p.Setter.SetPoster(ctx, id, &b, frame); err != nil {
 		return fault.Wrap(op, err) // the blob is deleted with the video
 	}
 	return fault.Wrap(op, p.release(ctx, was, &b))

@@ -56,7 +56,7 @@ type Blobs interface {
 
 // Setter records the poster that a creator chose; *video.Videos implements it.
 type Setter interface {
-	SetPoster(ctx context.Context, id model.VideoID, poster *model.Blob) (model.Video, error)
+	SetPoster(ctx context.Context, id model.VideoID, poster *model.Blob, frame *model.Frame) (model.Video, error)
 }
 
 // Parts are the services that Posters uses. All fields are required.

@@ -97,7 +97,7 @@ func (h *origin) Run(_ context.Context, j sandbox.Job) error {
 }
 
 // SetPoster implements poster.Setter.
-func (h *origin) SetPoster(ctx context.Context, id model.VideoID, b *model.Blob) (model.Video, error) {
+func (h *origin) SetPoster(ctx context.Context, id model.VideoID, b *model.Blob, _ *model.Frame) (model.Video, error) {
 	return h.change(ctx, id, func(v *model.Video) { v.Poster = b })
 }
 
@@ -189,9 +189,9 @@ func TestChosenPosterReplacesThePreviousOne(t *testing.T) {
 	h := open(t)
 	_, blurred := h.shown()
 	feed := h.cat.Feed().Last()
-	must(t, h.ChoosePicture(t.Context(), "v1", checks(30)))
+	must(t, h.ChoosePicture(t.Context(), "v1", checks(30), nil))
 	_, first := h.shown()
-	must(t, h.ChoosePicture(t.Context(), "v1", checks(30)))
+	must(t, h.ChoosePicture(t.Context(), "v1", checks(30), nil))
 	_, second := h.shown()
 	if first == blurred || second == first || h.cat.Feed().Last() != feed+2 {
 		t.Errorf("%s, %s, %s; the feed has %d changes", blurred, first, second, h.cat.Feed().Last()-feed)
@@ -203,7 +203,7 @@ func TestChosenPosterReplacesThePreviousOne(t *testing.T) {
 	if _, now := h.shown(); now != blurred {
 		t.Errorf("poster %s, want %s", now, blurred)
 	}
-	if err := h.ChoosePicture(t.Context(), "none", checks(30)); fault.KindOf(err) != fault.NotFound {
+	if err := h.ChoosePicture(t.Context(), "none", checks(30), nil); fault.KindOf(err) != fault.NotFound {
 		t.Errorf("unknown video: %v", err)
 	}
 	if there, err := h.store.Has(t.Context(), h.frame.CID); !there || err != nil {

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"net/http"
-	"strings"
 	"testing"
 	"time"
 
@@ -70,12 +69,22 @@ func TestAnOpeningFollowsItsFilm(t *testing.T) {
 	s.crash()
 	s.awaitGone(s.Edges[0], "", opening)
 	s.video("publish", film)
-	s.video("trim", film, "--from", "1", "--wait")
+	s.video("poster", film, "--at", "500ms")
+	s.video("trim", film, "--to", "10", "--wait")
 	s.strangerSees(at, opening, false)
-	if notes := fmt.Sprint(s.get(film).Replaced.Notes); !strings.Contains(notes, "the trailer has not changed") {
-		t.Errorf("notes: %s", notes)
+	s.playlist(opening)
+	if s.get(film).Poster == nil {
+		t.Error("the poster is gone, although the film has its frame")
 	}
 
+	s.video("trim", film, "--from", "1", "--drop-previous", "--wait")
+	s.awaitGone(s.Edges[0], "", opening)
+	s.awaitGone(s.Origin, s.AdminToken, opening)
+	if v := s.get(film); v.Poster != nil {
+		t.Errorf("the poster shows a removed frame; notes: %s", v.Replaced.Notes)
+	}
+
+	opening = s.video("trailer", film, "--first", "2", "--wait")
 	second := s.video("trailer", film, "--first", "2.4", "--wait")
 	s.awaitGone(s.Origin, s.AdminToken, opening)
 	short.Check(t, s.playlist(second), 25, 85)

@@ -156,7 +156,7 @@ func TestATrimmedVideoGetsAV1Again(t *testing.T) {
 	film.Options = []string{"-vf", "noise=alls=30:allf=t"} // plain bars are no smaller in AV1
 	id := s.PublishAV1(t, film.Make(t, "film.mp4"))
 	s.AwaitAV1(t, id, model.AV1Ready)
-	s.video("trim", id, "--from", "4.52", "--to", "10.8", "--wait")
+	s.video("trim", id, "--from", "4.52s", "--to", "10.8", "--wait")
 	session, _ := s.PlayAV1(t, s.Edges[0], "", id)
 	film.Check(t, session.HLSAV1, 113, 270)
 	film.Check(t, session.HLS, 113, 270)

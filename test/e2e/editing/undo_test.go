@@ -55,7 +55,8 @@ func TestAnUndoBringsBackFramesCaptionsAndChapters(t *testing.T) {
 	before := s.content(id)
 	s.refuses("nothing to undo: the video has not been trimmed or replaced", "undo", id)
 
-	s.says("trim "+id+" --to 1.30 --wait", "--to 1.30 is read as 1.3s; for minutes and seconds, write 1:30", "keeps 0:01 of 0:12")
+	s.refuses("--to 1.30 is ambiguous", "trim", id, "--to", "1.30")
+	s.says("trim "+id+" --to 1.3s --wait", "keeps 0:01 of 0:12")
 	s.says("show "+id, "file 1 (0:12) can be brought back until")
 	s.addCaptions(id, "fr", "00:00:00,100 --> 00:00:01,000\nTard")
 	trimmed, trimmedSession := s.content(id), s.playlist(id)
@@ -135,9 +136,9 @@ func TestATracedFileIsKeptAndBroughtBackUnderItsGate(t *testing.T) {
 	id := s.video("upload", short.Make(t, "film.mp4"), "--trace", "--gate", gated, "--wait")
 	s.video("publish", id)
 
-	s.says("trim "+id+" --to 3 --wait", "This video is traced", "--keep-previous", "copies of the old file can be traced until")
+	s.says("trim "+id+" --to 3 --keep-previous=false --wait", "copies of the old file can be traced until")
 	s.says("keep-previous "+id, "File 1 is kept until")
-	s.says("trim "+id+" --to 2 --keep-previous --wait", "the old file was kept")
+	s.says("trim "+id+" --to 2 --wait", "the old file was kept")
 	s.says("drop-previous "+id, "File 1 stays stored for tracing", "File 2 stays stored for tracing")
 	s.crash()
 	s.says("show "+id, "file 1 (0:12) is kept", "file 2 (0:03) is kept")
@@ -146,9 +147,9 @@ func TestATracedFileIsKeptAndBroughtBackUnderItsGate(t *testing.T) {
 
 	s.call(http.MethodPut, "/v1/videos/"+id+"/gate", map[string]bool{"public": true}, nil)
 	s.refuses("--use-current-gate: the gate has changed", "undo", id, "--file", "1")
-	s.says("undo "+id+" --file 1 --use-current-gate", "This video is traced")
+	s.says("undo "+id+" --file 1 --use-current-gate", "the old file was kept")
 	short.Check(t, s.playlist(id), 0, 300)
-	if v := s.get(id); !v.Traced || len(v.Kept) != 0 {
+	if v := s.get(id); !v.Traced || len(v.Kept) != 1 {
 		t.Errorf("traced: %v, kept: %v", v.Traced, v.Kept)
 	}
 }

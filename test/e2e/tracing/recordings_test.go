@@ -68,15 +68,15 @@ func TestRecordingsOfSlidesAreTracedUntilTheirFileIsDeleted(t *testing.T) {
 	l.wantNamed(l.record(saved, "setpts=PTS/1.5,fps=15,transpose=clock"),
 		"The mark was found at 1.5 times the normal speed. The picture is turned by 90° clockwise.")
 
-	t.Log("a trim warns, and leaves the copy traceable")
+	t.Log("a trim leaves the copy traceable")
 	_, said, err := l.CLI().Run(t.Context(), "video", "trim", l.id, "--from", "0:03", "--wait")
-	if err != nil || !strings.Contains(said, "--keep-previous") {
+	if err != nil || !strings.Contains(said, "the old file was kept") {
 		t.Errorf("%v: %s", err, said)
 	}
 	l.wantNamed(saved, "The copy shows the file that this video had until "+l.dayOfChange()+".")
 
 	t.Log("after an undo, it is a copy of the current file again")
-	l.VideoCommand(t, "undo", l.id)
+	l.VideoCommand(t, "undo", l.id, "--keep-previous=false")
 	l.wantNamed(saved, "")
 
 	t.Log("a kept file outlasts its viewers")

@@ -48,6 +48,7 @@ const members = [
   'chapters',
   'series',
   'free',
+  'next_gate',
   'replacement',
   'replaced',
   'previous',

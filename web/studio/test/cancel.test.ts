@@ -7,7 +7,7 @@ import { CancelUpload } from '../src/upload/cancel';
 import { statusOf } from '../src/video/status';
 import type { Video } from '../src/types';
 import { type ActiveUpload, send, useUploads } from '../src/upload/uploads';
-import { OldFileWarning } from '../src/video/replace';
+import { NextGateNotice } from '../src/video/replace';
 import { Who } from '../src/signin/who';
 
 vi.mock('tus-js-client', () => vi.importActual('tus-js-client/lib/browser/index.js'));
@@ -80,10 +80,10 @@ it('an abandoned upload can be cancelled', async () => {
   expect(fetch).toHaveBeenCalledWith('/v1/uploads/u2', expect.objectContaining({ method: 'DELETE', headers: { 'Tus-Resumable': '1.0.0' } }));
 });
 
-it('the gate page warns of the old file only until its replacement is ready or cancelled', async () => {
+it('the studio says whether a wider rule still waits for its file', async () => {
   vi.stubGlobal('fetch', async (url: string) => (url.startsWith('/v1/videos/next') ? Response.json(video({ id: 'next' })) : Response.json({}, { status: 404 })));
-  render(h(OldFileWarning, { video: video({ replacement: 'next' }) }), document.body);
-  await eventually(() => expect(document.body.textContent).toContain('applies to the old file'));
-  render(h(OldFileWarning, { video: video({ replacement: 'deleted' }) }), document.body);
-  await eventually(() => expect(document.body.textContent).toBe(''));
+  render(h(NextGateNotice, { video: video({ next_gate: { replacement: 'next' } }) }), document.body);
+  await eventually(() => expect(document.body.textContent).toContain('waits for the new file'));
+  render(h(NextGateNotice, { video: video({ next_gate: { replacement: 'deleted' } }) }), document.body);
+  await eventually(() => expect(document.body.textContent).toContain('save the rule again'));
 });

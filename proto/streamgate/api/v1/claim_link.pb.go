@@ -59,7 +59,9 @@ type ClaimLink struct {
 	// When it was asked for, or else when it reached its state.
 	MailAt *timestamppb.Timestamp `protobuf:"bytes,16,opt,name=mail_at,json=mailAt,proto3,oneof" json:"mail_at,omitempty"`
 	// Of its emails, such as `de`. Missing if it is not known.
-	Language      *string `protobuf:"bytes,17,opt,name=language,proto3,oneof" json:"language,omitempty"`
+	Language *string `protobuf:"bytes,17,opt,name=language,proto3,oneof" json:"language,omitempty"`
+	// Only a cancellation has named the order. Its id is mistyped, or its payment has not been reported yet.
+	Unknown       *bool `protobuf:"varint,18,opt,name=unknown,proto3,oneof" json:"unknown,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -211,6 +213,13 @@ func (x *ClaimLink) GetLanguage() string {
 		return *x.Language
 	}
 	return ""
+}
+
+func (x *ClaimLink) GetUnknown() bool {
+	if x != nil && x.Unknown != nil {
+		return *x.Unknown
+	}
+	return false
 }
 
 type CreateClaimLinkRequest struct {
@@ -889,7 +898,9 @@ type ImportClaimLinksResponse struct {
 	// With `mail`, how many emails are sent, or would be.
 	Emails *int32 `protobuf:"varint,9,opt,name=emails,proto3,oneof" json:"emails,omitempty"`
 	// How many passes go to email accounts, or would. Only with `deliver`.
-	Accounts      *int32 `protobuf:"varint,10,opt,name=accounts,proto3,oneof" json:"accounts,omitempty"`
+	Accounts *int32 `protobuf:"varint,10,opt,name=accounts,proto3,oneof" json:"accounts,omitempty"`
+	// How many orders are cancelled because the list shows them as refunded, or would be.
+	Cancelled     *int32 `protobuf:"varint,11,opt,name=cancelled,proto3,oneof" json:"cancelled,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -990,6 +1001,13 @@ func (x *ImportClaimLinksResponse) GetEmails() int32 {
 func (x *ImportClaimLinksResponse) GetAccounts() int32 {
 	if x != nil && x.Accounts != nil {
 		return *x.Accounts
+	}
+	return 0
+}
+
+func (x *ImportClaimLinksResponse) GetCancelled() int32 {
+	if x != nil && x.Cancelled != nil {
+		return *x.Cancelled
 	}
 	return 0
 }
@@ -1375,7 +1393,7 @@ var File_streamgate_api_v1_claim_link_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\n" +
-	"\"streamgate/api/v1/claim_link.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x19google/api/httpbody.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1fstreamgate/api/v1/options.proto\x1a\x1cstreamgate/api/v1/pass.proto\"\x93\a\n" +
+	"\"streamgate/api/v1/claim_link.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x19google/api/httpbody.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1fstreamgate/api/v1/options.proto\x1a\x1cstreamgate/api/v1/pass.proto\"\xbe\a\n" +
 	"\tClaimLink\x12\x19\n" +
 	"\border_id\x18\x01 \x01(\tR\aorderId\x12\x17\n" +
 	"\x04name\x18\x02 \x01(\tH\x00R\x04name\x88\x01\x01\x12\x19\n" +
@@ -1400,7 +1418,8 @@ const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"R\n" +
 	"mailDetail\x88\x01\x01\x128\n" +
 	"\amail_at\x18\x10 \x01(\v2\x1a.google.protobuf.TimestampH\vR\x06mailAt\x88\x01\x01\x12\x1f\n" +
-	"\blanguage\x18\x11 \x01(\tH\fR\blanguage\x88\x01\x01B\a\n" +
+	"\blanguage\x18\x11 \x01(\tH\fR\blanguage\x88\x01\x01\x12\x1d\n" +
+	"\aunknown\x18\x12 \x01(\bH\rR\aunknown\x88\x01\x01B\a\n" +
 	"\x05_nameB\t\n" +
 	"\a_detailB\t\n" +
 	"\a_walletB\x10\n" +
@@ -1415,7 +1434,9 @@ const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\f_mail_detailB\n" +
 	"\n" +
 	"\b_mail_atB\v\n" +
-	"\t_language\"\xe0\x02\n" +
+	"\t_languageB\n" +
+	"\n" +
+	"\b_unknown\"\xe0\x02\n" +
 	"\x16CreateClaimLinkRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12\x1f\n" +
@@ -1486,7 +1507,7 @@ const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\vListedValue\x12\x14\n" +
 	"\x05value\x18\x01 \x01(\tR\x05value\x12\x12\n" +
 	"\x04rows\x18\x02 \x01(\x05R\x04rows\x12\x14\n" +
-	"\x05taken\x18\x03 \x01(\bR\x05taken\"\xd1\x03\n" +
+	"\x05taken\x18\x03 \x01(\bR\x05taken\"\x82\x04\n" +
 	"\x18ImportClaimLinksResponse\x126\n" +
 	"\x06orders\x18\x01 \x03(\v2\x1e.streamgate.api.v1.ListedOrderR\x06orders\x12\x1a\n" +
 	"\bheadings\x18\x02 \x03(\tR\bheadings\x12\x16\n" +
@@ -1498,12 +1519,15 @@ const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\bproducts\x18\b \x03(\v2\x1e.streamgate.api.v1.ListedValueR\bproducts\x12\x1b\n" +
 	"\x06emails\x18\t \x01(\x05H\x02R\x06emails\x88\x01\x01\x12\x1f\n" +
 	"\baccounts\x18\n" +
-	" \x01(\x05H\x03R\baccounts\x88\x01\x01B\x06\n" +
+	" \x01(\x05H\x03R\baccounts\x88\x01\x01\x12!\n" +
+	"\tcancelled\x18\v \x01(\x05H\x04R\tcancelled\x88\x01\x01B\x06\n" +
 	"\x04_csvB\n" +
 	"\n" +
 	"\b_warningB\t\n" +
 	"\a_emailsB\v\n" +
-	"\t_accounts\"\x83\x01\n" +
+	"\t_accountsB\f\n" +
+	"\n" +
+	"_cancelled\"\x83\x01\n" +
 	"\x16CancelClaimLinkRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12\x1f\n" +

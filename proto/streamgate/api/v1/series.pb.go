@@ -284,7 +284,8 @@ type CreateSeriesRequest struct {
 	Title       string                 `protobuf:"bytes,1,opt,name=title,proto3" json:"title,omitempty"`
 	Description string                 `protobuf:"bytes,2,opt,name=description,proto3" json:"description,omitempty"`
 	Gate        *Gate                  `protobuf:"bytes,3,opt,name=gate,proto3" json:"gate,omitempty"`
-	// How viewers find the series. The default is episodes.
+	// How viewers find the series. Until you choose, it is episodes while the series has a gate that is not public, and
+	// otherwise link.
 	Visibility *string `protobuf:"bytes,4,opt,name=visibility,proto3,oneof" json:"visibility,omitempty"`
 	// Id of a public video that strangers can watch instead of the episodes that have no trailer of their own.
 	Trailer       *string `protobuf:"bytes,5,opt,name=trailer,proto3,oneof" json:"trailer,omitempty"`

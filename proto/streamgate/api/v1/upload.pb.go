@@ -166,7 +166,7 @@ type FetchUploadRequest struct {
 	Av1 *bool `protobuf:"varint,7,opt,name=av1,proto3,oneof" json:"av1,omitempty"`
 	// Whether each wallet gets a marked copy of the new video.
 	Trace *bool `protobuf:"varint,8,opt,name=trace,proto3,oneof" json:"trace,omitempty"`
-	// Whether the file that is replaced is kept for tracing.
+	// Whether the file that is replaced is kept for tracing. By default, a traced file is, if the video has room.
 	KeepPrevious  bool `protobuf:"varint,9,opt,name=keep_previous,json=keepPrevious,proto3" json:"keep_previous,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -120,8 +120,12 @@ type Video struct {
 	Kept []*KeptFile `protobuf:"bytes,50,rep,name=kept,proto3" json:"kept,omitempty"`
 	// The next file's content keys begin here at the earliest. Set by an undo.
 	ReservedKeyWindows *int32 `protobuf:"varint,51,opt,name=reserved_key_windows,json=reservedKeyWindows,proto3,oneof" json:"reserved_key_windows,omitempty"`
-	unknownFields      protoimpl.UnknownFields
-	sizeCache          protoimpl.SizeCache
+	// A wider gate that was set while a new file was being prepared. Until then, `gate` has only its restrictions.
+	NextGate *NextGate `protobuf:"bytes,52,opt,name=next_gate,json=nextGate,proto3,oneof" json:"next_gate,omitempty"`
+	// Set if the poster is a frame of the video. It is removed together with that frame.
+	PosterFrame   *PosterFrame `protobuf:"bytes,53,opt,name=poster_frame,json=posterFrame,proto3,oneof" json:"poster_frame,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Video) Reset() {
@@ -504,6 +508,137 @@ func (x *Video) GetReservedKeyWindows() int32 {
 	return 0
 }
 
+func (x *Video) GetNextGate() *NextGate {
+	if x != nil {
+		return x.NextGate
+	}
+	return nil
+}
+
+func (x *Video) GetPosterFrame() *PosterFrame {
+	if x != nil {
+		return x.PosterFrame
+	}
+	return nil
+}
+
+// A gate that takes effect with the file of one replacement, and never if that is given up.
+type NextGate struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Id of the record that prepares the file.
+	Replacement string `protobuf:"bytes,1,opt,name=replacement,proto3" json:"replacement,omitempty"`
+	Gate        *Gate  `protobuf:"bytes,2,opt,name=gate,proto3,oneof" json:"gate,omitempty"`
+	// Whether the video becomes a free episode instead.
+	Free          *bool `protobuf:"varint,3,opt,name=free,proto3,oneof" json:"free,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *NextGate) Reset() {
+	*x = NextGate{}
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *NextGate) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*NextGate) ProtoMessage() {}
+
+func (x *NextGate) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use NextGate.ProtoReflect.Descriptor instead.
+func (*NextGate) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *NextGate) GetReplacement() string {
+	if x != nil {
+		return x.Replacement
+	}
+	return ""
+}
+
+func (x *NextGate) GetGate() *Gate {
+	if x != nil {
+		return x.Gate
+	}
+	return nil
+}
+
+func (x *NextGate) GetFree() bool {
+	if x != nil && x.Free != nil {
+		return *x.Free
+	}
+	return false
+}
+
+// A moment of a video's file.
+type PosterFrame struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Number of the file.
+	File          int32   `protobuf:"varint,1,opt,name=file,proto3" json:"file,omitempty"`
+	AtSeconds     float64 `protobuf:"fixed64,2,opt,name=at_seconds,json=atSeconds,proto3" json:"at_seconds,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PosterFrame) Reset() {
+	*x = PosterFrame{}
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PosterFrame) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PosterFrame) ProtoMessage() {}
+
+func (x *PosterFrame) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PosterFrame.ProtoReflect.Descriptor instead.
+func (*PosterFrame) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *PosterFrame) GetFile() int32 {
+	if x != nil {
+		return x.File
+	}
+	return 0
+}
+
+func (x *PosterFrame) GetAtSeconds() float64 {
+	if x != nil {
+		return x.AtSeconds
+	}
+	return 0
+}
+
 // A part of a video. Its times are rounded to frames.
 type Excerpt struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -520,7 +655,7 @@ type Excerpt struct {
 
 func (x *Excerpt) Reset() {
 	*x = Excerpt{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[1]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -532,7 +667,7 @@ func (x *Excerpt) String() string {
 func (*Excerpt) ProtoMessage() {}
 
 func (x *Excerpt) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[1]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -545,7 +680,7 @@ func (x *Excerpt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Excerpt.ProtoReflect.Descriptor instead.
 func (*Excerpt) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{1}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *Excerpt) GetVideo() string {
@@ -594,7 +729,7 @@ type Fetch struct {
 
 func (x *Fetch) Reset() {
 	*x = Fetch{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[2]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -606,7 +741,7 @@ func (x *Fetch) String() string {
 func (*Fetch) ProtoMessage() {}
 
 func (x *Fetch) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[2]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -619,7 +754,7 @@ func (x *Fetch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Fetch.ProtoReflect.Descriptor instead.
 func (*Fetch) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{2}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *Fetch) GetHost() string {
@@ -655,7 +790,7 @@ type VideoShow struct {
 
 func (x *VideoShow) Reset() {
 	*x = VideoShow{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[3]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -667,7 +802,7 @@ func (x *VideoShow) String() string {
 func (*VideoShow) ProtoMessage() {}
 
 func (x *VideoShow) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[3]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -680,7 +815,7 @@ func (x *VideoShow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VideoShow.ProtoReflect.Descriptor instead.
 func (*VideoShow) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{3}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *VideoShow) GetState() string {
@@ -744,7 +879,7 @@ type Chapter struct {
 
 func (x *Chapter) Reset() {
 	*x = Chapter{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[4]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -756,7 +891,7 @@ func (x *Chapter) String() string {
 func (*Chapter) ProtoMessage() {}
 
 func (x *Chapter) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[4]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -769,7 +904,7 @@ func (x *Chapter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chapter.ProtoReflect.Descriptor instead.
 func (*Chapter) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{4}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Chapter) GetStart() float64 {
@@ -810,7 +945,7 @@ type Captions struct {
 
 func (x *Captions) Reset() {
 	*x = Captions{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -822,7 +957,7 @@ func (x *Captions) String() string {
 func (*Captions) ProtoMessage() {}
 
 func (x *Captions) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -835,7 +970,7 @@ func (x *Captions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Captions.ProtoReflect.Descriptor instead.
 func (*Captions) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{5}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Captions) GetId() string {
@@ -903,14 +1038,16 @@ type Replaces struct {
 	// Number of its first content key.
 	FirstKeyWindow int32 `protobuf:"varint,3,opt,name=first_key_window,json=firstKeyWindow,proto3" json:"first_key_window,omitempty"`
 	// Whether the replaced file is to be kept for tracing.
-	KeepPrevious  *bool `protobuf:"varint,4,opt,name=keep_previous,json=keepPrevious,proto3,oneof" json:"keep_previous,omitempty"`
+	KeepPrevious *bool `protobuf:"varint,4,opt,name=keep_previous,json=keepPrevious,proto3,oneof" json:"keep_previous,omitempty"`
+	// Whether the file is the video's own show, transcoded.
+	Recording     *bool `protobuf:"varint,5,opt,name=recording,proto3,oneof" json:"recording,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Replaces) Reset() {
 	*x = Replaces{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[6]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -922,7 +1059,7 @@ func (x *Replaces) String() string {
 func (*Replaces) ProtoMessage() {}
 
 func (x *Replaces) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[6]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -935,7 +1072,7 @@ func (x *Replaces) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replaces.ProtoReflect.Descriptor instead.
 func (*Replaces) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{6}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *Replaces) GetVideo() string {
@@ -966,6 +1103,13 @@ func (x *Replaces) GetKeepPrevious() bool {
 	return false
 }
 
+func (x *Replaces) GetRecording() bool {
+	if x != nil && x.Recording != nil {
+		return *x.Recording
+	}
+	return false
+}
+
 // When a video got its current file.
 type Replaced struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -976,13 +1120,15 @@ type Replaced struct {
 	RestoredFile *int32 `protobuf:"varint,3,opt,name=restored_file,json=restoredFile,proto3,oneof" json:"restored_file,omitempty"`
 	// When the replaced file was deleted.
 	PreviousDeletedAt *timestamppb.Timestamp `protobuf:"bytes,4,opt,name=previous_deleted_at,json=previousDeletedAt,proto3,oneof" json:"previous_deleted_at,omitempty"`
-	unknownFields     protoimpl.UnknownFields
-	sizeCache         protoimpl.SizeCache
+	// Since when the video has begun with the same footage. A trailer that was made from it earlier is deleted.
+	SameStartSince *timestamppb.Timestamp `protobuf:"bytes,5,opt,name=same_start_since,json=sameStartSince,proto3,oneof" json:"same_start_since,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *Replaced) Reset() {
 	*x = Replaced{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -994,7 +1140,7 @@ func (x *Replaced) String() string {
 func (*Replaced) ProtoMessage() {}
 
 func (x *Replaced) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1007,7 +1153,7 @@ func (x *Replaced) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replaced.ProtoReflect.Descriptor instead.
 func (*Replaced) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{7}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Replaced) GetAt() *timestamppb.Timestamp {
@@ -1038,6 +1184,13 @@ func (x *Replaced) GetPreviousDeletedAt() *timestamppb.Timestamp {
 	return nil
 }
 
+func (x *Replaced) GetSameStartSince() *timestamppb.Timestamp {
+	if x != nil {
+		return x.SameStartSince
+	}
+	return nil
+}
+
 // An earlier file that is kept for tracing.
 type KeptFile struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -1053,7 +1206,7 @@ type KeptFile struct {
 
 func (x *KeptFile) Reset() {
 	*x = KeptFile{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1065,7 +1218,7 @@ func (x *KeptFile) String() string {
 func (*KeptFile) ProtoMessage() {}
 
 func (x *KeptFile) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1078,7 +1231,7 @@ func (x *KeptFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptFile.ProtoReflect.Descriptor instead.
 func (*KeptFile) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{8}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *KeptFile) GetFile() int32 {
@@ -1129,7 +1282,7 @@ type EarlierFile struct {
 
 func (x *EarlierFile) Reset() {
 	*x = EarlierFile{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1141,7 +1294,7 @@ func (x *EarlierFile) String() string {
 func (*EarlierFile) ProtoMessage() {}
 
 func (x *EarlierFile) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1154,7 +1307,7 @@ func (x *EarlierFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EarlierFile.ProtoReflect.Descriptor instead.
 func (*EarlierFile) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{9}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *EarlierFile) GetFile() int32 {
@@ -1240,7 +1393,7 @@ type PreviousFile struct {
 
 func (x *PreviousFile) Reset() {
 	*x = PreviousFile{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[10]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1252,7 +1405,7 @@ func (x *PreviousFile) String() string {
 func (*PreviousFile) ProtoMessage() {}
 
 func (x *PreviousFile) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[10]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1265,7 +1418,7 @@ func (x *PreviousFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PreviousFile.ProtoReflect.Descriptor instead.
 func (*PreviousFile) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{10}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *PreviousFile) GetRoot() string {
@@ -1303,7 +1456,7 @@ type ListVideosRequest struct {
 
 func (x *ListVideosRequest) Reset() {
 	*x = ListVideosRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[11]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1315,7 +1468,7 @@ func (x *ListVideosRequest) String() string {
 func (*ListVideosRequest) ProtoMessage() {}
 
 func (x *ListVideosRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[11]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1328,7 +1481,7 @@ func (x *ListVideosRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListVideosRequest.ProtoReflect.Descriptor instead.
 func (*ListVideosRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{11}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *ListVideosRequest) GetPageSize() int32 {
@@ -1410,7 +1563,7 @@ type ListVideosResponse struct {
 
 func (x *ListVideosResponse) Reset() {
 	*x = ListVideosResponse{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[12]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1422,7 +1575,7 @@ func (x *ListVideosResponse) String() string {
 func (*ListVideosResponse) ProtoMessage() {}
 
 func (x *ListVideosResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[12]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1435,7 +1588,7 @@ func (x *ListVideosResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListVideosResponse.ProtoReflect.Descriptor instead.
 func (*ListVideosResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{12}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *ListVideosResponse) GetVideos() []*Video {
@@ -1502,7 +1655,7 @@ type CreateVideoRequest struct {
 
 func (x *CreateVideoRequest) Reset() {
 	*x = CreateVideoRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[13]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1514,7 +1667,7 @@ func (x *CreateVideoRequest) String() string {
 func (*CreateVideoRequest) ProtoMessage() {}
 
 func (x *CreateVideoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[13]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1527,7 +1680,7 @@ func (x *CreateVideoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateVideoRequest.ProtoReflect.Descriptor instead.
 func (*CreateVideoRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{13}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *CreateVideoRequest) GetTitle() string {
@@ -1671,7 +1824,7 @@ type VideoChanges struct {
 
 func (x *VideoChanges) Reset() {
 	*x = VideoChanges{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[14]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1683,7 +1836,7 @@ func (x *VideoChanges) String() string {
 func (*VideoChanges) ProtoMessage() {}
 
 func (x *VideoChanges) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[14]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1696,7 +1849,7 @@ func (x *VideoChanges) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VideoChanges.ProtoReflect.Descriptor instead.
 func (*VideoChanges) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{14}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *VideoChanges) GetTitle() string {
@@ -1811,7 +1964,7 @@ type BatchUpdateVideosRequest struct {
 
 func (x *BatchUpdateVideosRequest) Reset() {
 	*x = BatchUpdateVideosRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[15]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1823,7 +1976,7 @@ func (x *BatchUpdateVideosRequest) String() string {
 func (*BatchUpdateVideosRequest) ProtoMessage() {}
 
 func (x *BatchUpdateVideosRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[15]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1836,7 +1989,7 @@ func (x *BatchUpdateVideosRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BatchUpdateVideosRequest.ProtoReflect.Descriptor instead.
 func (*BatchUpdateVideosRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{15}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *BatchUpdateVideosRequest) GetVideos() []string {
@@ -1878,7 +2031,7 @@ type BatchUpdateVideosResponse struct {
 
 func (x *BatchUpdateVideosResponse) Reset() {
 	*x = BatchUpdateVideosResponse{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[16]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1890,7 +2043,7 @@ func (x *BatchUpdateVideosResponse) String() string {
 func (*BatchUpdateVideosResponse) ProtoMessage() {}
 
 func (x *BatchUpdateVideosResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[16]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1903,7 +2056,7 @@ func (x *BatchUpdateVideosResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BatchUpdateVideosResponse.ProtoReflect.Descriptor instead.
 func (*BatchUpdateVideosResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{16}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *BatchUpdateVideosResponse) GetResults() []*BatchUpdateVideosResponse_Result {
@@ -1930,7 +2083,7 @@ type GetVideoRequest struct {
 
 func (x *GetVideoRequest) Reset() {
 	*x = GetVideoRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[17]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1942,7 +2095,7 @@ func (x *GetVideoRequest) String() string {
 func (*GetVideoRequest) ProtoMessage() {}
 
 func (x *GetVideoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[17]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1955,7 +2108,7 @@ func (x *GetVideoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetVideoRequest.ProtoReflect.Descriptor instead.
 func (*GetVideoRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{17}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *GetVideoRequest) GetVideo() string {
@@ -1983,7 +2136,7 @@ type UpdateVideoRequest struct {
 
 func (x *UpdateVideoRequest) Reset() {
 	*x = UpdateVideoRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[18]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1995,7 +2148,7 @@ func (x *UpdateVideoRequest) String() string {
 func (*UpdateVideoRequest) ProtoMessage() {}
 
 func (x *UpdateVideoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[18]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2008,7 +2161,7 @@ func (x *UpdateVideoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UpdateVideoRequest.ProtoReflect.Descriptor instead.
 func (*UpdateVideoRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{18}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *UpdateVideoRequest) GetVideo() string {
@@ -2041,7 +2194,7 @@ type DeleteVideoRequest struct {
 
 func (x *DeleteVideoRequest) Reset() {
 	*x = DeleteVideoRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[19]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2053,7 +2206,7 @@ func (x *DeleteVideoRequest) String() string {
 func (*DeleteVideoRequest) ProtoMessage() {}
 
 func (x *DeleteVideoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[19]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2066,7 +2219,7 @@ func (x *DeleteVideoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteVideoRequest.ProtoReflect.Descriptor instead.
 func (*DeleteVideoRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{19}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *DeleteVideoRequest) GetVideo() string {
@@ -2085,7 +2238,7 @@ type PublishVideoRequest struct {
 
 func (x *PublishVideoRequest) Reset() {
 	*x = PublishVideoRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[20]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2097,7 +2250,7 @@ func (x *PublishVideoRequest) String() string {
 func (*PublishVideoRequest) ProtoMessage() {}
 
 func (x *PublishVideoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[20]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2110,7 +2263,7 @@ func (x *PublishVideoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PublishVideoRequest.ProtoReflect.Descriptor instead.
 func (*PublishVideoRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{20}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *PublishVideoRequest) GetVideo() string {
@@ -2129,7 +2282,7 @@ type UnpublishVideoRequest struct {
 
 func (x *UnpublishVideoRequest) Reset() {
 	*x = UnpublishVideoRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[21]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2141,7 +2294,7 @@ func (x *UnpublishVideoRequest) String() string {
 func (*UnpublishVideoRequest) ProtoMessage() {}
 
 func (x *UnpublishVideoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[21]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2154,7 +2307,7 @@ func (x *UnpublishVideoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnpublishVideoRequest.ProtoReflect.Descriptor instead.
 func (*UnpublishVideoRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{21}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *UnpublishVideoRequest) GetVideo() string {
@@ -2173,7 +2326,7 @@ type DropPreviousFilesRequest struct {
 
 func (x *DropPreviousFilesRequest) Reset() {
 	*x = DropPreviousFilesRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[22]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2185,7 +2338,7 @@ func (x *DropPreviousFilesRequest) String() string {
 func (*DropPreviousFilesRequest) ProtoMessage() {}
 
 func (x *DropPreviousFilesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[22]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2198,7 +2351,7 @@ func (x *DropPreviousFilesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DropPreviousFilesRequest.ProtoReflect.Descriptor instead.
 func (*DropPreviousFilesRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{22}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *DropPreviousFilesRequest) GetVideo() string {
@@ -2218,7 +2371,7 @@ type ListEarlierFilesRequest struct {
 
 func (x *ListEarlierFilesRequest) Reset() {
 	*x = ListEarlierFilesRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[23]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2230,7 +2383,7 @@ func (x *ListEarlierFilesRequest) String() string {
 func (*ListEarlierFilesRequest) ProtoMessage() {}
 
 func (x *ListEarlierFilesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[23]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2243,7 +2396,7 @@ func (x *ListEarlierFilesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListEarlierFilesRequest.ProtoReflect.Descriptor instead.
 func (*ListEarlierFilesRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{23}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *ListEarlierFilesRequest) GetVideo() string {
@@ -2270,7 +2423,7 @@ type ListEarlierFilesResponse struct {
 
 func (x *ListEarlierFilesResponse) Reset() {
 	*x = ListEarlierFilesResponse{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[24]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2282,7 +2435,7 @@ func (x *ListEarlierFilesResponse) String() string {
 func (*ListEarlierFilesResponse) ProtoMessage() {}
 
 func (x *ListEarlierFilesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[24]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2295,7 +2448,7 @@ func (x *ListEarlierFilesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListEarlierFilesResponse.ProtoReflect.Descriptor instead.
 func (*ListEarlierFilesResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{24}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *ListEarlierFilesResponse) GetFiles() []*EarlierFile {
@@ -2312,7 +2465,7 @@ type UndoFileChangeRequest struct {
 	File int32 `protobuf:"varint,2,opt,name=file,proto3" json:"file,omitempty"`
 	// Required if the gate has changed since that file was replaced. An undo never changes the gate.
 	UseCurrentGate bool `protobuf:"varint,3,opt,name=use_current_gate,json=useCurrentGate,proto3" json:"use_current_gate,omitempty"`
-	// Whether the current file is kept for tracing.
+	// Whether the current file is kept for tracing. By default, a traced file is, if the video has room.
 	KeepPrevious  bool `protobuf:"varint,4,opt,name=keep_previous,json=keepPrevious,proto3" json:"keep_previous,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2320,7 +2473,7 @@ type UndoFileChangeRequest struct {
 
 func (x *UndoFileChangeRequest) Reset() {
 	*x = UndoFileChangeRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[25]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2332,7 +2485,7 @@ func (x *UndoFileChangeRequest) String() string {
 func (*UndoFileChangeRequest) ProtoMessage() {}
 
 func (x *UndoFileChangeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[25]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2345,7 +2498,7 @@ func (x *UndoFileChangeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UndoFileChangeRequest.ProtoReflect.Descriptor instead.
 func (*UndoFileChangeRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{25}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *UndoFileChangeRequest) GetVideo() string {
@@ -2387,7 +2540,7 @@ type KeepFileRequest struct {
 
 func (x *KeepFileRequest) Reset() {
 	*x = KeepFileRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[26]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2399,7 +2552,7 @@ func (x *KeepFileRequest) String() string {
 func (*KeepFileRequest) ProtoMessage() {}
 
 func (x *KeepFileRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[26]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2412,7 +2565,7 @@ func (x *KeepFileRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeepFileRequest.ProtoReflect.Descriptor instead.
 func (*KeepFileRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{26}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *KeepFileRequest) GetVideo() string {
@@ -2440,7 +2593,7 @@ type ReleaseFileRequest struct {
 
 func (x *ReleaseFileRequest) Reset() {
 	*x = ReleaseFileRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[27]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2452,7 +2605,7 @@ func (x *ReleaseFileRequest) String() string {
 func (*ReleaseFileRequest) ProtoMessage() {}
 
 func (x *ReleaseFileRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[27]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2465,7 +2618,7 @@ func (x *ReleaseFileRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReleaseFileRequest.ProtoReflect.Descriptor instead.
 func (*ReleaseFileRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{27}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *ReleaseFileRequest) GetVideo() string {
@@ -2492,7 +2645,8 @@ type TrimVideoRequest struct {
 	// Whether the old file is deleted as soon as the new one is ready, which ends its sessions, undo and the tracing
 	// of its copies. Otherwise it stays a day.
 	DropPrevious bool `protobuf:"varint,4,opt,name=drop_previous,json=dropPrevious,proto3" json:"drop_previous,omitempty"`
-	// Whether the old file is kept for tracing. With drop_previous, it then only loses its sessions.
+	// Whether the old file is kept for tracing. With drop_previous, it then only loses its sessions. By default, a traced
+	// file is kept if the video has room, unless drop_previous is set.
 	KeepPrevious  bool `protobuf:"varint,5,opt,name=keep_previous,json=keepPrevious,proto3" json:"keep_previous,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2500,7 +2654,7 @@ type TrimVideoRequest struct {
 
 func (x *TrimVideoRequest) Reset() {
 	*x = TrimVideoRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[28]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2512,7 +2666,7 @@ func (x *TrimVideoRequest) String() string {
 func (*TrimVideoRequest) ProtoMessage() {}
 
 func (x *TrimVideoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[28]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2525,7 +2679,7 @@ func (x *TrimVideoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrimVideoRequest.ProtoReflect.Descriptor instead.
 func (*TrimVideoRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{28}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *TrimVideoRequest) GetVideo() string {
@@ -2581,7 +2735,7 @@ type ClipVideoRequest struct {
 
 func (x *ClipVideoRequest) Reset() {
 	*x = ClipVideoRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[29]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2593,7 +2747,7 @@ func (x *ClipVideoRequest) String() string {
 func (*ClipVideoRequest) ProtoMessage() {}
 
 func (x *ClipVideoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[29]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2606,7 +2760,7 @@ func (x *ClipVideoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ClipVideoRequest.ProtoReflect.Descriptor instead.
 func (*ClipVideoRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{29}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *ClipVideoRequest) GetVideo() string {
@@ -2655,7 +2809,7 @@ type MakeTrailerRequest struct {
 
 func (x *MakeTrailerRequest) Reset() {
 	*x = MakeTrailerRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[30]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2667,7 +2821,7 @@ func (x *MakeTrailerRequest) String() string {
 func (*MakeTrailerRequest) ProtoMessage() {}
 
 func (x *MakeTrailerRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[30]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2680,7 +2834,7 @@ func (x *MakeTrailerRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MakeTrailerRequest.ProtoReflect.Descriptor instead.
 func (*MakeTrailerRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{30}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *MakeTrailerRequest) GetVideo() string {
@@ -2700,7 +2854,8 @@ func (x *MakeTrailerRequest) GetToSeconds() float64 {
 type ReplaceFileRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Video string                 `protobuf:"bytes,1,opt,name=video,proto3" json:"video,omitempty"`
-	// Whether the old file is kept for tracing. Otherwise its copies can be traced for a day.
+	// Whether the old file is kept for tracing. By default, a traced file is, if the video has room. Otherwise its copies
+	// can be traced for a day.
 	KeepPrevious  bool `protobuf:"varint,2,opt,name=keep_previous,json=keepPrevious,proto3" json:"keep_previous,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2708,7 +2863,7 @@ type ReplaceFileRequest struct {
 
 func (x *ReplaceFileRequest) Reset() {
 	*x = ReplaceFileRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[31]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2720,7 +2875,7 @@ func (x *ReplaceFileRequest) String() string {
 func (*ReplaceFileRequest) ProtoMessage() {}
 
 func (x *ReplaceFileRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[31]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2733,7 +2888,7 @@ func (x *ReplaceFileRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReplaceFileRequest.ProtoReflect.Descriptor instead.
 func (*ReplaceFileRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{31}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *ReplaceFileRequest) GetVideo() string {
@@ -2765,7 +2920,7 @@ type ReplaceFileResponse struct {
 
 func (x *ReplaceFileResponse) Reset() {
 	*x = ReplaceFileResponse{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[32]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2777,7 +2932,7 @@ func (x *ReplaceFileResponse) String() string {
 func (*ReplaceFileResponse) ProtoMessage() {}
 
 func (x *ReplaceFileResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[32]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2790,7 +2945,7 @@ func (x *ReplaceFileResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReplaceFileResponse.ProtoReflect.Descriptor instead.
 func (*ReplaceFileResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{32}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *ReplaceFileResponse) GetVideo() string {
@@ -2824,7 +2979,7 @@ type GetProgressRequest struct {
 
 func (x *GetProgressRequest) Reset() {
 	*x = GetProgressRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[33]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2836,7 +2991,7 @@ func (x *GetProgressRequest) String() string {
 func (*GetProgressRequest) ProtoMessage() {}
 
 func (x *GetProgressRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[33]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2849,7 +3004,7 @@ func (x *GetProgressRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetProgressRequest.ProtoReflect.Descriptor instead.
 func (*GetProgressRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{33}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *GetProgressRequest) GetVideo() string {
@@ -2875,7 +3030,7 @@ type WatchProgressRequest struct {
 
 func (x *WatchProgressRequest) Reset() {
 	*x = WatchProgressRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[34]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2887,7 +3042,7 @@ func (x *WatchProgressRequest) String() string {
 func (*WatchProgressRequest) ProtoMessage() {}
 
 func (x *WatchProgressRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[34]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2900,7 +3055,7 @@ func (x *WatchProgressRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchProgressRequest.ProtoReflect.Descriptor instead.
 func (*WatchProgressRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{34}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *WatchProgressRequest) GetVideo() string {
@@ -2929,7 +3084,7 @@ type Progress struct {
 
 func (x *Progress) Reset() {
 	*x = Progress{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[35]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2941,7 +3096,7 @@ func (x *Progress) String() string {
 func (*Progress) ProtoMessage() {}
 
 func (x *Progress) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[35]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2954,7 +3109,7 @@ func (x *Progress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Progress.ProtoReflect.Descriptor instead.
 func (*Progress) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{35}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *Progress) GetVideo() string {
@@ -3017,7 +3172,7 @@ type ListJobsRequest struct {
 
 func (x *ListJobsRequest) Reset() {
 	*x = ListJobsRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[36]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3029,7 +3184,7 @@ func (x *ListJobsRequest) String() string {
 func (*ListJobsRequest) ProtoMessage() {}
 
 func (x *ListJobsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[36]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3042,7 +3197,7 @@ func (x *ListJobsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListJobsRequest.ProtoReflect.Descriptor instead.
 func (*ListJobsRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{36}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *ListJobsRequest) GetPageSize() int32 {
@@ -3078,7 +3233,7 @@ type ListJobsResponse struct {
 
 func (x *ListJobsResponse) Reset() {
 	*x = ListJobsResponse{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[37]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3090,7 +3245,7 @@ func (x *ListJobsResponse) String() string {
 func (*ListJobsResponse) ProtoMessage() {}
 
 func (x *ListJobsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[37]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3103,7 +3258,7 @@ func (x *ListJobsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListJobsResponse.ProtoReflect.Descriptor instead.
 func (*ListJobsResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{37}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *ListJobsResponse) GetJobs() []*Job {
@@ -3142,7 +3297,7 @@ type Job struct {
 
 func (x *Job) Reset() {
 	*x = Job{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[38]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3154,7 +3309,7 @@ func (x *Job) String() string {
 func (*Job) ProtoMessage() {}
 
 func (x *Job) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[38]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3167,7 +3322,7 @@ func (x *Job) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Job.ProtoReflect.Descriptor instead.
 func (*Job) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{38}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Job) GetVideo() string {
@@ -3254,7 +3409,7 @@ type RunningChunk struct {
 
 func (x *RunningChunk) Reset() {
 	*x = RunningChunk{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[39]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3266,7 +3421,7 @@ func (x *RunningChunk) String() string {
 func (*RunningChunk) ProtoMessage() {}
 
 func (x *RunningChunk) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[39]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3279,7 +3434,7 @@ func (x *RunningChunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RunningChunk.ProtoReflect.Descriptor instead.
 func (*RunningChunk) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{39}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *RunningChunk) GetChunk() int32 {
@@ -3315,7 +3470,7 @@ type StartPreviewRequest struct {
 
 func (x *StartPreviewRequest) Reset() {
 	*x = StartPreviewRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[40]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3327,7 +3482,7 @@ func (x *StartPreviewRequest) String() string {
 func (*StartPreviewRequest) ProtoMessage() {}
 
 func (x *StartPreviewRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[40]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3340,7 +3495,7 @@ func (x *StartPreviewRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StartPreviewRequest.ProtoReflect.Descriptor instead.
 func (*StartPreviewRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{40}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *StartPreviewRequest) GetVideo() string {
@@ -3369,7 +3524,7 @@ type Preview struct {
 
 func (x *Preview) Reset() {
 	*x = Preview{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[41]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3381,7 +3536,7 @@ func (x *Preview) String() string {
 func (*Preview) ProtoMessage() {}
 
 func (x *Preview) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[41]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3394,7 +3549,7 @@ func (x *Preview) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Preview.ProtoReflect.Descriptor instead.
 func (*Preview) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{41}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Preview) GetUrl() string {
@@ -3428,7 +3583,7 @@ type BatchUpdateVideosResponse_Result struct {
 
 func (x *BatchUpdateVideosResponse_Result) Reset() {
 	*x = BatchUpdateVideosResponse_Result{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[46]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3440,7 +3595,7 @@ func (x *BatchUpdateVideosResponse_Result) String() string {
 func (*BatchUpdateVideosResponse_Result) ProtoMessage() {}
 
 func (x *BatchUpdateVideosResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[46]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3453,7 +3608,7 @@ func (x *BatchUpdateVideosResponse_Result) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BatchUpdateVideosResponse_Result.ProtoReflect.Descriptor instead.
 func (*BatchUpdateVideosResponse_Result) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{16, 0}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{18, 0}
 }
 
 func (x *BatchUpdateVideosResponse_Result) GetVideo() string {
@@ -3474,7 +3629,7 @@ var File_streamgate_api_v1_video_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\n" +
-	"\x1dstreamgate/api/v1/video.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a'streamgate/api/v1/captions_report.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1cstreamgate/api/v1/gate.proto\x1a\x1fstreamgate/api/v1/options.proto\x1a\x1cstreamgate/api/v1/sale.proto\x1a%streamgate/api/v1/video_content.proto\"\xc3\x15\n" +
+	"\x1dstreamgate/api/v1/video.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a'streamgate/api/v1/captions_report.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1cstreamgate/api/v1/gate.proto\x1a\x1fstreamgate/api/v1/options.proto\x1a\x1cstreamgate/api/v1/sale.proto\x1a%streamgate/api/v1/video_content.proto\"\xe9\x16\n" +
 	"\x05Video\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12!\n" +
 	"\x05title\x18\x02 \x01(\tB\v\x8a\xe7\x18\a\n" +
@@ -3537,7 +3692,9 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\x06traced\x18\x8a' \x01(\bH\x1dR\x06traced\x88\x01\x01\x12+\n" +
 	"\x0eviewer_overlay\x18\x8b' \x01(\bH\x1eR\rviewerOverlay\x88\x01\x01\x127\n" +
 	"\x04kept\x182 \x03(\v2\x1b.streamgate.api.v1.KeptFileB\x06\x8a\xe7\x18\x02h\x01R\x04kept\x125\n" +
-	"\x14reserved_key_windows\x183 \x01(\x05H\x1fR\x12reservedKeyWindows\x88\x01\x01\x1a;\n" +
+	"\x14reserved_key_windows\x183 \x01(\x05H\x1fR\x12reservedKeyWindows\x88\x01\x01\x12=\n" +
+	"\tnext_gate\x184 \x01(\v2\x1b.streamgate.api.v1.NextGateH R\bnextGate\x88\x01\x01\x12F\n" +
+	"\fposter_frame\x185 \x01(\v2\x1e.streamgate.api.v1.PosterFrameH!R\vposterFrame\x88\x01\x01\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\t\n" +
@@ -3575,7 +3732,20 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\x06_traceB\t\n" +
 	"\a_tracedB\x11\n" +
 	"\x0f_viewer_overlayB\x17\n" +
-	"\x15_reserved_key_windows\"\xb1\x01\n" +
+	"\x15_reserved_key_windowsB\f\n" +
+	"\n" +
+	"_next_gateB\x0f\n" +
+	"\r_poster_frame\"\x89\x01\n" +
+	"\bNextGate\x12 \n" +
+	"\vreplacement\x18\x01 \x01(\tR\vreplacement\x120\n" +
+	"\x04gate\x18\x02 \x01(\v2\x17.streamgate.api.v1.GateH\x00R\x04gate\x88\x01\x01\x12\x17\n" +
+	"\x04free\x18\x03 \x01(\bH\x01R\x04free\x88\x01\x01B\a\n" +
+	"\x05_gateB\a\n" +
+	"\x05_free\"@\n" +
+	"\vPosterFrame\x12\x12\n" +
+	"\x04file\x18\x01 \x01(\x05R\x04file\x12\x1d\n" +
+	"\n" +
+	"at_seconds\x18\x02 \x01(\x01R\tatSeconds\"\xb1\x01\n" +
 	"\aExcerpt\x12\x14\n" +
 	"\x05video\x18\x01 \x01(\tR\x05video\x12\x12\n" +
 	"\x04file\x18\x02 \x01(\x05R\x04file\x12!\n" +
@@ -3621,20 +3791,25 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\r_needs_reviewB\a\n" +
 	"\x05_readB\f\n" +
 	"\n" +
-	"_automatic\"\x98\x01\n" +
+	"_automatic\"\xc9\x01\n" +
 	"\bReplaces\x12\x14\n" +
 	"\x05video\x18\x01 \x01(\tR\x05video\x12\x10\n" +
 	"\x03cut\x18\x02 \x01(\x05R\x03cut\x12(\n" +
 	"\x10first_key_window\x18\x03 \x01(\x05R\x0efirstKeyWindow\x12(\n" +
-	"\rkeep_previous\x18\x04 \x01(\bH\x00R\fkeepPrevious\x88\x01\x01B\x10\n" +
-	"\x0e_keep_previous\"\xf9\x01\n" +
+	"\rkeep_previous\x18\x04 \x01(\bH\x00R\fkeepPrevious\x88\x01\x01\x12!\n" +
+	"\trecording\x18\x05 \x01(\bH\x01R\trecording\x88\x01\x01B\x10\n" +
+	"\x0e_keep_previousB\f\n" +
+	"\n" +
+	"_recording\"\xd9\x02\n" +
 	"\bReplaced\x12*\n" +
 	"\x02at\x18\x01 \x01(\v2\x1a.google.protobuf.TimestampR\x02at\x12\x1c\n" +
 	"\x05notes\x18\x02 \x03(\tB\x06\x8a\xe7\x18\x02h\x01R\x05notes\x12(\n" +
 	"\rrestored_file\x18\x03 \x01(\x05H\x00R\frestoredFile\x88\x01\x01\x12O\n" +
-	"\x13previous_deleted_at\x18\x04 \x01(\v2\x1a.google.protobuf.TimestampH\x01R\x11previousDeletedAt\x88\x01\x01B\x10\n" +
+	"\x13previous_deleted_at\x18\x04 \x01(\v2\x1a.google.protobuf.TimestampH\x01R\x11previousDeletedAt\x88\x01\x01\x12I\n" +
+	"\x10same_start_since\x18\x05 \x01(\v2\x1a.google.protobuf.TimestampH\x02R\x0esameStartSince\x88\x01\x01B\x10\n" +
 	"\x0e_restored_fileB\x16\n" +
-	"\x14_previous_deleted_at\"d\n" +
+	"\x14_previous_deleted_atB\x13\n" +
+	"\x11_same_start_since\"d\n" +
 	"\bKeptFile\x12\x12\n" +
 	"\x04file\x18\x01 \x01(\x05R\x04file\x12\x12\n" +
 	"\x04root\x18\x02 \x01(\tR\x04root\x120\n" +
@@ -3951,175 +4126,181 @@ func file_streamgate_api_v1_video_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_video_proto_rawDescData
 }
 
-var file_streamgate_api_v1_video_proto_msgTypes = make([]protoimpl.MessageInfo, 48)
+var file_streamgate_api_v1_video_proto_msgTypes = make([]protoimpl.MessageInfo, 50)
 var file_streamgate_api_v1_video_proto_goTypes = []any{
 	(*Video)(nil),                            // 0: streamgate.api.v1.Video
-	(*Excerpt)(nil),                          // 1: streamgate.api.v1.Excerpt
-	(*Fetch)(nil),                            // 2: streamgate.api.v1.Fetch
-	(*VideoShow)(nil),                        // 3: streamgate.api.v1.VideoShow
-	(*Chapter)(nil),                          // 4: streamgate.api.v1.Chapter
-	(*Captions)(nil),                         // 5: streamgate.api.v1.Captions
-	(*Replaces)(nil),                         // 6: streamgate.api.v1.Replaces
-	(*Replaced)(nil),                         // 7: streamgate.api.v1.Replaced
-	(*KeptFile)(nil),                         // 8: streamgate.api.v1.KeptFile
-	(*EarlierFile)(nil),                      // 9: streamgate.api.v1.EarlierFile
-	(*PreviousFile)(nil),                     // 10: streamgate.api.v1.PreviousFile
-	(*ListVideosRequest)(nil),                // 11: streamgate.api.v1.ListVideosRequest
-	(*ListVideosResponse)(nil),               // 12: streamgate.api.v1.ListVideosResponse
-	(*CreateVideoRequest)(nil),               // 13: streamgate.api.v1.CreateVideoRequest
-	(*VideoChanges)(nil),                     // 14: streamgate.api.v1.VideoChanges
-	(*BatchUpdateVideosRequest)(nil),         // 15: streamgate.api.v1.BatchUpdateVideosRequest
-	(*BatchUpdateVideosResponse)(nil),        // 16: streamgate.api.v1.BatchUpdateVideosResponse
-	(*GetVideoRequest)(nil),                  // 17: streamgate.api.v1.GetVideoRequest
-	(*UpdateVideoRequest)(nil),               // 18: streamgate.api.v1.UpdateVideoRequest
-	(*DeleteVideoRequest)(nil),               // 19: streamgate.api.v1.DeleteVideoRequest
-	(*PublishVideoRequest)(nil),              // 20: streamgate.api.v1.PublishVideoRequest
-	(*UnpublishVideoRequest)(nil),            // 21: streamgate.api.v1.UnpublishVideoRequest
-	(*DropPreviousFilesRequest)(nil),         // 22: streamgate.api.v1.DropPreviousFilesRequest
-	(*ListEarlierFilesRequest)(nil),          // 23: streamgate.api.v1.ListEarlierFilesRequest
-	(*ListEarlierFilesResponse)(nil),         // 24: streamgate.api.v1.ListEarlierFilesResponse
-	(*UndoFileChangeRequest)(nil),            // 25: streamgate.api.v1.UndoFileChangeRequest
-	(*KeepFileRequest)(nil),                  // 26: streamgate.api.v1.KeepFileRequest
-	(*ReleaseFileRequest)(nil),               // 27: streamgate.api.v1.ReleaseFileRequest
-	(*TrimVideoRequest)(nil),                 // 28: streamgate.api.v1.TrimVideoRequest
-	(*ClipVideoRequest)(nil),                 // 29: streamgate.api.v1.ClipVideoRequest
-	(*MakeTrailerRequest)(nil),               // 30: streamgate.api.v1.MakeTrailerRequest
-	(*ReplaceFileRequest)(nil),               // 31: streamgate.api.v1.ReplaceFileRequest
-	(*ReplaceFileResponse)(nil),              // 32: streamgate.api.v1.ReplaceFileResponse
-	(*GetProgressRequest)(nil),               // 33: streamgate.api.v1.GetProgressRequest
-	(*WatchProgressRequest)(nil),             // 34: streamgate.api.v1.WatchProgressRequest
-	(*Progress)(nil),                         // 35: streamgate.api.v1.Progress
-	(*ListJobsRequest)(nil),                  // 36: streamgate.api.v1.ListJobsRequest
-	(*ListJobsResponse)(nil),                 // 37: streamgate.api.v1.ListJobsResponse
-	(*Job)(nil),                              // 38: streamgate.api.v1.Job
-	(*RunningChunk)(nil),                     // 39: streamgate.api.v1.RunningChunk
-	(*StartPreviewRequest)(nil),              // 40: streamgate.api.v1.StartPreviewRequest
-	(*Preview)(nil),                          // 41: streamgate.api.v1.Preview
-	nil,                                      // 42: streamgate.api.v1.Video.MetadataEntry
-	nil,                                      // 43: streamgate.api.v1.ListVideosResponse.PlaysEntry
-	nil,                                      // 44: streamgate.api.v1.CreateVideoRequest.MetadataEntry
-	nil,                                      // 45: streamgate.api.v1.VideoChanges.MetadataEntry
-	(*BatchUpdateVideosResponse_Result)(nil), // 46: streamgate.api.v1.BatchUpdateVideosResponse.Result
-	nil,                                      // 47: streamgate.api.v1.ReplaceFileResponse.MetadataEntry
-	(*timestamppb.Timestamp)(nil),            // 48: google.protobuf.Timestamp
-	(*Source)(nil),                           // 49: streamgate.api.v1.Source
-	(*Plan)(nil),                             // 50: streamgate.api.v1.Plan
-	(*Manifest)(nil),                         // 51: streamgate.api.v1.Manifest
-	(*Gate)(nil),                             // 52: streamgate.api.v1.Gate
-	(*Blob)(nil),                             // 53: streamgate.api.v1.Blob
-	(*Offer)(nil),                            // 54: streamgate.api.v1.Offer
-	(*Warning)(nil),                          // 55: streamgate.api.v1.Warning
-	(*AV1Status)(nil),                        // 56: streamgate.api.v1.AV1Status
-	(*CaptionsReport)(nil),                   // 57: streamgate.api.v1.CaptionsReport
-	(*fieldmaskpb.FieldMask)(nil),            // 58: google.protobuf.FieldMask
-	(*Problem)(nil),                          // 59: streamgate.api.v1.Problem
-	(*emptypb.Empty)(nil),                    // 60: google.protobuf.Empty
+	(*NextGate)(nil),                         // 1: streamgate.api.v1.NextGate
+	(*PosterFrame)(nil),                      // 2: streamgate.api.v1.PosterFrame
+	(*Excerpt)(nil),                          // 3: streamgate.api.v1.Excerpt
+	(*Fetch)(nil),                            // 4: streamgate.api.v1.Fetch
+	(*VideoShow)(nil),                        // 5: streamgate.api.v1.VideoShow
+	(*Chapter)(nil),                          // 6: streamgate.api.v1.Chapter
+	(*Captions)(nil),                         // 7: streamgate.api.v1.Captions
+	(*Replaces)(nil),                         // 8: streamgate.api.v1.Replaces
+	(*Replaced)(nil),                         // 9: streamgate.api.v1.Replaced
+	(*KeptFile)(nil),                         // 10: streamgate.api.v1.KeptFile
+	(*EarlierFile)(nil),                      // 11: streamgate.api.v1.EarlierFile
+	(*PreviousFile)(nil),                     // 12: streamgate.api.v1.PreviousFile
+	(*ListVideosRequest)(nil),                // 13: streamgate.api.v1.ListVideosRequest
+	(*ListVideosResponse)(nil),               // 14: streamgate.api.v1.ListVideosResponse
+	(*CreateVideoRequest)(nil),               // 15: streamgate.api.v1.CreateVideoRequest
+	(*VideoChanges)(nil),                     // 16: streamgate.api.v1.VideoChanges
+	(*BatchUpdateVideosRequest)(nil),         // 17: streamgate.api.v1.BatchUpdateVideosRequest
+	(*BatchUpdateVideosResponse)(nil),        // 18: streamgate.api.v1.BatchUpdateVideosResponse
+	(*GetVideoRequest)(nil),                  // 19: streamgate.api.v1.GetVideoRequest
+	(*UpdateVideoRequest)(nil),               // 20: streamgate.api.v1.UpdateVideoRequest
+	(*DeleteVideoRequest)(nil),               // 21: streamgate.api.v1.DeleteVideoRequest
+	(*PublishVideoRequest)(nil),              // 22: streamgate.api.v1.PublishVideoRequest
+	(*UnpublishVideoRequest)(nil),            // 23: streamgate.api.v1.UnpublishVideoRequest
+	(*DropPreviousFilesRequest)(nil),         // 24: streamgate.api.v1.DropPreviousFilesRequest
+	(*ListEarlierFilesRequest)(nil),          // 25: streamgate.api.v1.ListEarlierFilesRequest
+	(*ListEarlierFilesResponse)(nil),         // 26: streamgate.api.v1.ListEarlierFilesResponse
+	(*UndoFileChangeRequest)(nil),            // 27: streamgate.api.v1.UndoFileChangeRequest
+	(*KeepFileRequest)(nil),                  // 28: streamgate.api.v1.KeepFileRequest
+	(*ReleaseFileRequest)(nil),               // 29: streamgate.api.v1.ReleaseFileRequest
+	(*TrimVideoRequest)(nil),                 // 30: streamgate.api.v1.TrimVideoRequest
+	(*ClipVideoRequest)(nil),                 // 31: streamgate.api.v1.ClipVideoRequest
+	(*MakeTrailerRequest)(nil),               // 32: streamgate.api.v1.MakeTrailerRequest
+	(*ReplaceFileRequest)(nil),               // 33: streamgate.api.v1.ReplaceFileRequest
+	(*ReplaceFileResponse)(nil),              // 34: streamgate.api.v1.ReplaceFileResponse
+	(*GetProgressRequest)(nil),               // 35: streamgate.api.v1.GetProgressRequest
+	(*WatchProgressRequest)(nil),             // 36: streamgate.api.v1.WatchProgressRequest
+	(*Progress)(nil),                         // 37: streamgate.api.v1.Progress
+	(*ListJobsRequest)(nil),                  // 38: streamgate.api.v1.ListJobsRequest
+	(*ListJobsResponse)(nil),                 // 39: streamgate.api.v1.ListJobsResponse
+	(*Job)(nil),                              // 40: streamgate.api.v1.Job
+	(*RunningChunk)(nil),                     // 41: streamgate.api.v1.RunningChunk
+	(*StartPreviewRequest)(nil),              // 42: streamgate.api.v1.StartPreviewRequest
+	(*Preview)(nil),                          // 43: streamgate.api.v1.Preview
+	nil,                                      // 44: streamgate.api.v1.Video.MetadataEntry
+	nil,                                      // 45: streamgate.api.v1.ListVideosResponse.PlaysEntry
+	nil,                                      // 46: streamgate.api.v1.CreateVideoRequest.MetadataEntry
+	nil,                                      // 47: streamgate.api.v1.VideoChanges.MetadataEntry
+	(*BatchUpdateVideosResponse_Result)(nil), // 48: streamgate.api.v1.BatchUpdateVideosResponse.Result
+	nil,                                      // 49: streamgate.api.v1.ReplaceFileResponse.MetadataEntry
+	(*timestamppb.Timestamp)(nil),            // 50: google.protobuf.Timestamp
+	(*Source)(nil),                           // 51: streamgate.api.v1.Source
+	(*Plan)(nil),                             // 52: streamgate.api.v1.Plan
+	(*Manifest)(nil),                         // 53: streamgate.api.v1.Manifest
+	(*Gate)(nil),                             // 54: streamgate.api.v1.Gate
+	(*Blob)(nil),                             // 55: streamgate.api.v1.Blob
+	(*Offer)(nil),                            // 56: streamgate.api.v1.Offer
+	(*Warning)(nil),                          // 57: streamgate.api.v1.Warning
+	(*AV1Status)(nil),                        // 58: streamgate.api.v1.AV1Status
+	(*CaptionsReport)(nil),                   // 59: streamgate.api.v1.CaptionsReport
+	(*fieldmaskpb.FieldMask)(nil),            // 60: google.protobuf.FieldMask
+	(*Problem)(nil),                          // 61: streamgate.api.v1.Problem
+	(*emptypb.Empty)(nil),                    // 62: google.protobuf.Empty
 }
 var file_streamgate_api_v1_video_proto_depIdxs = []int32{
-	48, // 0: streamgate.api.v1.Video.created_at:type_name -> google.protobuf.Timestamp
-	48, // 1: streamgate.api.v1.Video.updated_at:type_name -> google.protobuf.Timestamp
-	49, // 2: streamgate.api.v1.Video.source:type_name -> streamgate.api.v1.Source
-	50, // 3: streamgate.api.v1.Video.plan:type_name -> streamgate.api.v1.Plan
-	51, // 4: streamgate.api.v1.Video.manifest:type_name -> streamgate.api.v1.Manifest
-	52, // 5: streamgate.api.v1.Video.gate:type_name -> streamgate.api.v1.Gate
-	53, // 6: streamgate.api.v1.Video.poster:type_name -> streamgate.api.v1.Blob
-	54, // 7: streamgate.api.v1.Video.offer:type_name -> streamgate.api.v1.Offer
-	4,  // 8: streamgate.api.v1.Video.chapters:type_name -> streamgate.api.v1.Chapter
-	42, // 9: streamgate.api.v1.Video.metadata:type_name -> streamgate.api.v1.Video.MetadataEntry
-	48, // 10: streamgate.api.v1.Video.publish_at:type_name -> google.protobuf.Timestamp
-	5,  // 11: streamgate.api.v1.Video.captions:type_name -> streamgate.api.v1.Captions
-	6,  // 12: streamgate.api.v1.Video.replaces:type_name -> streamgate.api.v1.Replaces
-	7,  // 13: streamgate.api.v1.Video.replaced:type_name -> streamgate.api.v1.Replaced
-	10, // 14: streamgate.api.v1.Video.previous:type_name -> streamgate.api.v1.PreviousFile
-	55, // 15: streamgate.api.v1.Video.warnings:type_name -> streamgate.api.v1.Warning
-	48, // 16: streamgate.api.v1.Video.series_joined_at:type_name -> google.protobuf.Timestamp
-	3,  // 17: streamgate.api.v1.Video.show:type_name -> streamgate.api.v1.VideoShow
-	56, // 18: streamgate.api.v1.Video.av1_status:type_name -> streamgate.api.v1.AV1Status
-	1,  // 19: streamgate.api.v1.Video.excerpt:type_name -> streamgate.api.v1.Excerpt
-	2,  // 20: streamgate.api.v1.Video.fetch:type_name -> streamgate.api.v1.Fetch
-	8,  // 21: streamgate.api.v1.Video.kept:type_name -> streamgate.api.v1.KeptFile
-	48, // 22: streamgate.api.v1.VideoShow.started_at:type_name -> google.protobuf.Timestamp
-	48, // 23: streamgate.api.v1.VideoShow.ended_at:type_name -> google.protobuf.Timestamp
-	57, // 24: streamgate.api.v1.Captions.read:type_name -> streamgate.api.v1.CaptionsReport
-	48, // 25: streamgate.api.v1.Replaced.at:type_name -> google.protobuf.Timestamp
-	48, // 26: streamgate.api.v1.Replaced.previous_deleted_at:type_name -> google.protobuf.Timestamp
-	48, // 27: streamgate.api.v1.KeptFile.until:type_name -> google.protobuf.Timestamp
-	48, // 28: streamgate.api.v1.EarlierFile.replaced_at:type_name -> google.protobuf.Timestamp
-	48, // 29: streamgate.api.v1.EarlierFile.stored_until:type_name -> google.protobuf.Timestamp
-	48, // 30: streamgate.api.v1.PreviousFile.until:type_name -> google.protobuf.Timestamp
-	58, // 31: streamgate.api.v1.ListVideosRequest.fields:type_name -> google.protobuf.FieldMask
-	0,  // 32: streamgate.api.v1.ListVideosResponse.videos:type_name -> streamgate.api.v1.Video
-	43, // 33: streamgate.api.v1.ListVideosResponse.plays:type_name -> streamgate.api.v1.ListVideosResponse.PlaysEntry
-	52, // 34: streamgate.api.v1.CreateVideoRequest.gate:type_name -> streamgate.api.v1.Gate
-	4,  // 35: streamgate.api.v1.CreateVideoRequest.chapters:type_name -> streamgate.api.v1.Chapter
-	44, // 36: streamgate.api.v1.CreateVideoRequest.metadata:type_name -> streamgate.api.v1.CreateVideoRequest.MetadataEntry
-	48, // 37: streamgate.api.v1.CreateVideoRequest.publish_at:type_name -> google.protobuf.Timestamp
-	4,  // 38: streamgate.api.v1.VideoChanges.chapters:type_name -> streamgate.api.v1.Chapter
-	45, // 39: streamgate.api.v1.VideoChanges.metadata:type_name -> streamgate.api.v1.VideoChanges.MetadataEntry
-	48, // 40: streamgate.api.v1.VideoChanges.publish_at:type_name -> google.protobuf.Timestamp
-	14, // 41: streamgate.api.v1.BatchUpdateVideosRequest.patch:type_name -> streamgate.api.v1.VideoChanges
-	52, // 42: streamgate.api.v1.BatchUpdateVideosRequest.gate:type_name -> streamgate.api.v1.Gate
-	46, // 43: streamgate.api.v1.BatchUpdateVideosResponse.results:type_name -> streamgate.api.v1.BatchUpdateVideosResponse.Result
-	55, // 44: streamgate.api.v1.BatchUpdateVideosResponse.warnings:type_name -> streamgate.api.v1.Warning
-	58, // 45: streamgate.api.v1.GetVideoRequest.fields:type_name -> google.protobuf.FieldMask
-	14, // 46: streamgate.api.v1.UpdateVideoRequest.changes:type_name -> streamgate.api.v1.VideoChanges
-	58, // 47: streamgate.api.v1.UpdateVideoRequest.update_mask:type_name -> google.protobuf.FieldMask
-	58, // 48: streamgate.api.v1.ListEarlierFilesRequest.fields:type_name -> google.protobuf.FieldMask
-	9,  // 49: streamgate.api.v1.ListEarlierFilesResponse.files:type_name -> streamgate.api.v1.EarlierFile
-	47, // 50: streamgate.api.v1.ReplaceFileResponse.metadata:type_name -> streamgate.api.v1.ReplaceFileResponse.MetadataEntry
-	58, // 51: streamgate.api.v1.GetProgressRequest.fields:type_name -> google.protobuf.FieldMask
-	58, // 52: streamgate.api.v1.ListJobsRequest.fields:type_name -> google.protobuf.FieldMask
-	38, // 53: streamgate.api.v1.ListJobsResponse.jobs:type_name -> streamgate.api.v1.Job
-	39, // 54: streamgate.api.v1.Job.running:type_name -> streamgate.api.v1.RunningChunk
-	48, // 55: streamgate.api.v1.Preview.expires_at:type_name -> google.protobuf.Timestamp
-	59, // 56: streamgate.api.v1.BatchUpdateVideosResponse.Result.problem:type_name -> streamgate.api.v1.Problem
-	11, // 57: streamgate.api.v1.VideoService.ListVideos:input_type -> streamgate.api.v1.ListVideosRequest
-	13, // 58: streamgate.api.v1.VideoService.CreateVideo:input_type -> streamgate.api.v1.CreateVideoRequest
-	15, // 59: streamgate.api.v1.VideoService.BatchUpdateVideos:input_type -> streamgate.api.v1.BatchUpdateVideosRequest
-	17, // 60: streamgate.api.v1.VideoService.GetVideo:input_type -> streamgate.api.v1.GetVideoRequest
-	18, // 61: streamgate.api.v1.VideoService.UpdateVideo:input_type -> streamgate.api.v1.UpdateVideoRequest
-	19, // 62: streamgate.api.v1.VideoService.DeleteVideo:input_type -> streamgate.api.v1.DeleteVideoRequest
-	20, // 63: streamgate.api.v1.VideoService.PublishVideo:input_type -> streamgate.api.v1.PublishVideoRequest
-	21, // 64: streamgate.api.v1.VideoService.UnpublishVideo:input_type -> streamgate.api.v1.UnpublishVideoRequest
-	31, // 65: streamgate.api.v1.VideoService.ReplaceFile:input_type -> streamgate.api.v1.ReplaceFileRequest
-	22, // 66: streamgate.api.v1.VideoService.DropPreviousFiles:input_type -> streamgate.api.v1.DropPreviousFilesRequest
-	23, // 67: streamgate.api.v1.VideoService.ListEarlierFiles:input_type -> streamgate.api.v1.ListEarlierFilesRequest
-	25, // 68: streamgate.api.v1.VideoService.UndoFileChange:input_type -> streamgate.api.v1.UndoFileChangeRequest
-	26, // 69: streamgate.api.v1.VideoService.KeepFile:input_type -> streamgate.api.v1.KeepFileRequest
-	27, // 70: streamgate.api.v1.VideoService.ReleaseFile:input_type -> streamgate.api.v1.ReleaseFileRequest
-	28, // 71: streamgate.api.v1.VideoService.TrimVideo:input_type -> streamgate.api.v1.TrimVideoRequest
-	29, // 72: streamgate.api.v1.VideoService.ClipVideo:input_type -> streamgate.api.v1.ClipVideoRequest
-	30, // 73: streamgate.api.v1.VideoService.MakeTrailer:input_type -> streamgate.api.v1.MakeTrailerRequest
-	33, // 74: streamgate.api.v1.VideoService.GetProgress:input_type -> streamgate.api.v1.GetProgressRequest
-	34, // 75: streamgate.api.v1.VideoService.WatchProgress:input_type -> streamgate.api.v1.WatchProgressRequest
-	36, // 76: streamgate.api.v1.VideoService.ListJobs:input_type -> streamgate.api.v1.ListJobsRequest
-	40, // 77: streamgate.api.v1.VideoService.StartPreview:input_type -> streamgate.api.v1.StartPreviewRequest
-	12, // 78: streamgate.api.v1.VideoService.ListVideos:output_type -> streamgate.api.v1.ListVideosResponse
-	0,  // 79: streamgate.api.v1.VideoService.CreateVideo:output_type -> streamgate.api.v1.Video
-	16, // 80: streamgate.api.v1.VideoService.BatchUpdateVideos:output_type -> streamgate.api.v1.BatchUpdateVideosResponse
-	0,  // 81: streamgate.api.v1.VideoService.GetVideo:output_type -> streamgate.api.v1.Video
-	0,  // 82: streamgate.api.v1.VideoService.UpdateVideo:output_type -> streamgate.api.v1.Video
-	60, // 83: streamgate.api.v1.VideoService.DeleteVideo:output_type -> google.protobuf.Empty
-	0,  // 84: streamgate.api.v1.VideoService.PublishVideo:output_type -> streamgate.api.v1.Video
-	0,  // 85: streamgate.api.v1.VideoService.UnpublishVideo:output_type -> streamgate.api.v1.Video
-	32, // 86: streamgate.api.v1.VideoService.ReplaceFile:output_type -> streamgate.api.v1.ReplaceFileResponse
-	0,  // 87: streamgate.api.v1.VideoService.DropPreviousFiles:output_type -> streamgate.api.v1.Video
-	24, // 88: streamgate.api.v1.VideoService.ListEarlierFiles:output_type -> streamgate.api.v1.ListEarlierFilesResponse
-	0,  // 89: streamgate.api.v1.VideoService.UndoFileChange:output_type -> streamgate.api.v1.Video
-	0,  // 90: streamgate.api.v1.VideoService.KeepFile:output_type -> streamgate.api.v1.Video
-	0,  // 91: streamgate.api.v1.VideoService.ReleaseFile:output_type -> streamgate.api.v1.Video
-	0,  // 92: streamgate.api.v1.VideoService.TrimVideo:output_type -> streamgate.api.v1.Video
-	0,  // 93: streamgate.api.v1.VideoService.ClipVideo:output_type -> streamgate.api.v1.Video
-	0,  // 94: streamgate.api.v1.VideoService.MakeTrailer:output_type -> streamgate.api.v1.Video
-	35, // 95: streamgate.api.v1.VideoService.GetProgress:output_type -> streamgate.api.v1.Progress
-	35, // 96: streamgate.api.v1.VideoService.WatchProgress:output_type -> streamgate.api.v1.Progress
-	37, // 97: streamgate.api.v1.VideoService.ListJobs:output_type -> streamgate.api.v1.ListJobsResponse
-	41, // 98: streamgate.api.v1.VideoService.StartPreview:output_type -> streamgate.api.v1.Preview
-	78, // [78:99] is the sub-list for method output_type
-	57, // [57:78] is the sub-list for method input_type
-	57, // [57:57] is the sub-list for extension type_name
-	57, // [57:57] is the sub-list for extension extendee
-	0,  // [0:57] is the sub-list for field type_name
+	50, // 0: streamgate.api.v1.Video.created_at:type_name -> google.protobuf.Timestamp
+	50, // 1: streamgate.api.v1.Video.updated_at:type_name -> google.protobuf.Timestamp
+	51, // 2: streamgate.api.v1.Video.source:type_name -> streamgate.api.v1.Source
+	52, // 3: streamgate.api.v1.Video.plan:type_name -> streamgate.api.v1.Plan
+	53, // 4: streamgate.api.v1.Video.manifest:type_name -> streamgate.api.v1.Manifest
+	54, // 5: streamgate.api.v1.Video.gate:type_name -> streamgate.api.v1.Gate
+	55, // 6: streamgate.api.v1.Video.poster:type_name -> streamgate.api.v1.Blob
+	56, // 7: streamgate.api.v1.Video.offer:type_name -> streamgate.api.v1.Offer
+	6,  // 8: streamgate.api.v1.Video.chapters:type_name -> streamgate.api.v1.Chapter
+	44, // 9: streamgate.api.v1.Video.metadata:type_name -> streamgate.api.v1.Video.MetadataEntry
+	50, // 10: streamgate.api.v1.Video.publish_at:type_name -> google.protobuf.Timestamp
+	7,  // 11: streamgate.api.v1.Video.captions:type_name -> streamgate.api.v1.Captions
+	8,  // 12: streamgate.api.v1.Video.replaces:type_name -> streamgate.api.v1.Replaces
+	9,  // 13: streamgate.api.v1.Video.replaced:type_name -> streamgate.api.v1.Replaced
+	12, // 14: streamgate.api.v1.Video.previous:type_name -> streamgate.api.v1.PreviousFile
+	57, // 15: streamgate.api.v1.Video.warnings:type_name -> streamgate.api.v1.Warning
+	50, // 16: streamgate.api.v1.Video.series_joined_at:type_name -> google.protobuf.Timestamp
+	5,  // 17: streamgate.api.v1.Video.show:type_name -> streamgate.api.v1.VideoShow
+	58, // 18: streamgate.api.v1.Video.av1_status:type_name -> streamgate.api.v1.AV1Status
+	3,  // 19: streamgate.api.v1.Video.excerpt:type_name -> streamgate.api.v1.Excerpt
+	4,  // 20: streamgate.api.v1.Video.fetch:type_name -> streamgate.api.v1.Fetch
+	10, // 21: streamgate.api.v1.Video.kept:type_name -> streamgate.api.v1.KeptFile
+	1,  // 22: streamgate.api.v1.Video.next_gate:type_name -> streamgate.api.v1.NextGate
+	2,  // 23: streamgate.api.v1.Video.poster_frame:type_name -> streamgate.api.v1.PosterFrame
+	54, // 24: streamgate.api.v1.NextGate.gate:type_name -> streamgate.api.v1.Gate
+	50, // 25: streamgate.api.v1.VideoShow.started_at:type_name -> google.protobuf.Timestamp
+	50, // 26: streamgate.api.v1.VideoShow.ended_at:type_name -> google.protobuf.Timestamp
+	59, // 27: streamgate.api.v1.Captions.read:type_name -> streamgate.api.v1.CaptionsReport
+	50, // 28: streamgate.api.v1.Replaced.at:type_name -> google.protobuf.Timestamp
+	50, // 29: streamgate.api.v1.Replaced.previous_deleted_at:type_name -> google.protobuf.Timestamp
+	50, // 30: streamgate.api.v1.Replaced.same_start_since:type_name -> google.protobuf.Timestamp
+	50, // 31: streamgate.api.v1.KeptFile.until:type_name -> google.protobuf.Timestamp
+	50, // 32: streamgate.api.v1.EarlierFile.replaced_at:type_name -> google.protobuf.Timestamp
+	50, // 33: streamgate.api.v1.EarlierFile.stored_until:type_name -> google.protobuf.Timestamp
+	50, // 34: streamgate.api.v1.PreviousFile.until:type_name -> google.protobuf.Timestamp
+	60, // 35: streamgate.api.v1.ListVideosRequest.fields:type_name -> google.protobuf.FieldMask
+	0,  // 36: streamgate.api.v1.ListVideosResponse.videos:type_name -> streamgate.api.v1.Video
+	45, // 37: streamgate.api.v1.ListVideosResponse.plays:type_name -> streamgate.api.v1.ListVideosResponse.PlaysEntry
+	54, // 38: streamgate.api.v1.CreateVideoRequest.gate:type_name -> streamgate.api.v1.Gate
+	6,  // 39: streamgate.api.v1.CreateVideoRequest.chapters:type_name -> streamgate.api.v1.Chapter
+	46, // 40: streamgate.api.v1.CreateVideoRequest.metadata:type_name -> streamgate.api.v1.CreateVideoRequest.MetadataEntry
+	50, // 41: streamgate.api.v1.CreateVideoRequest.publish_at:type_name -> google.protobuf.Timestamp
+	6,  // 42: streamgate.api.v1.VideoChanges.chapters:type_name -> streamgate.api.v1.Chapter
+	47, // 43: streamgate.api.v1.VideoChanges.metadata:type_name -> streamgate.api.v1.VideoChanges.MetadataEntry
+	50, // 44: streamgate.api.v1.VideoChanges.publish_at:type_name -> google.protobuf.Timestamp
+	16, // 45: streamgate.api.v1.BatchUpdateVideosRequest.patch:type_name -> streamgate.api.v1.VideoChanges
+	54, // 46: streamgate.api.v1.BatchUpdateVideosRequest.gate:type_name -> streamgate.api.v1.Gate
+	48, // 47: streamgate.api.v1.BatchUpdateVideosResponse.results:type_name -> streamgate.api.v1.BatchUpdateVideosResponse.Result
+	57, // 48: streamgate.api.v1.BatchUpdateVideosResponse.warnings:type_name -> streamgate.api.v1.Warning
+	60, // 49: streamgate.api.v1.GetVideoRequest.fields:type_name -> google.protobuf.FieldMask
+	16, // 50: streamgate.api.v1.UpdateVideoRequest.changes:type_name -> streamgate.api.v1.VideoChanges
+	60, // 51: streamgate.api.v1.UpdateVideoRequest.update_mask:type_name -> google.protobuf.FieldMask
+	60, // 52: streamgate.api.v1.ListEarlierFilesRequest.fields:type_name -> google.protobuf.FieldMask
+	11, // 53: streamgate.api.v1.ListEarlierFilesResponse.files:type_name -> streamgate.api.v1.EarlierFile
+	49, // 54: streamgate.api.v1.ReplaceFileResponse.metadata:type_name -> streamgate.api.v1.ReplaceFileResponse.MetadataEntry
+	60, // 55: streamgate.api.v1.GetProgressRequest.fields:type_name -> google.protobuf.FieldMask
+	60, // 56: streamgate.api.v1.ListJobsRequest.fields:type_name -> google.protobuf.FieldMask
+	40, // 57: streamgate.api.v1.ListJobsResponse.jobs:type_name -> streamgate.api.v1.Job
+	41, // 58: streamgate.api.v1.Job.running:type_name -> streamgate.api.v1.RunningChunk
+	50, // 59: streamgate.api.v1.Preview.expires_at:type_name -> google.protobuf.Timestamp
+	61, // 60: streamgate.api.v1.BatchUpdateVideosResponse.Result.problem:type_name -> streamgate.api.v1.Problem
+	13, // 61: streamgate.api.v1.VideoService.ListVideos:input_type -> streamgate.api.v1.ListVideosRequest
+	15, // 62: streamgate.api.v1.VideoService.CreateVideo:input_type -> streamgate.api.v1.CreateVideoRequest
+	17, // 63: streamgate.api.v1.VideoService.BatchUpdateVideos:input_type -> streamgate.api.v1.BatchUpdateVideosRequest
+	19, // 64: streamgate.api.v1.VideoService.GetVideo:input_type -> streamgate.api.v1.GetVideoRequest
+	20, // 65: streamgate.api.v1.VideoService.UpdateVideo:input_type -> streamgate.api.v1.UpdateVideoRequest
+	21, // 66: streamgate.api.v1.VideoService.DeleteVideo:input_type -> streamgate.api.v1.DeleteVideoRequest
+	22, // 67: streamgate.api.v1.VideoService.PublishVideo:input_type -> streamgate.api.v1.PublishVideoRequest
+	23, // 68: streamgate.api.v1.VideoService.UnpublishVideo:input_type -> streamgate.api.v1.UnpublishVideoRequest
+	33, // 69: streamgate.api.v1.VideoService.ReplaceFile:input_type -> streamgate.api.v1.ReplaceFileRequest
+	24, // 70: streamgate.api.v1.VideoService.DropPreviousFiles:input_type -> streamgate.api.v1.DropPreviousFilesRequest
+	25, // 71: streamgate.api.v1.VideoService.ListEarlierFiles:input_type -> streamgate.api.v1.ListEarlierFilesRequest
+	27, // 72: streamgate.api.v1.VideoService.UndoFileChange:input_type -> streamgate.api.v1.UndoFileChangeRequest
+	28, // 73: streamgate.api.v1.VideoService.KeepFile:input_type -> streamgate.api.v1.KeepFileRequest
+	29, // 74: streamgate.api.v1.VideoService.ReleaseFile:input_type -> streamgate.api.v1.ReleaseFileRequest
+	30, // 75: streamgate.api.v1.VideoService.TrimVideo:input_type -> streamgate.api.v1.TrimVideoRequest
+	31, // 76: streamgate.api.v1.VideoService.ClipVideo:input_type -> streamgate.api.v1.ClipVideoRequest
+	32, // 77: streamgate.api.v1.VideoService.MakeTrailer:input_type -> streamgate.api.v1.MakeTrailerRequest
+	35, // 78: streamgate.api.v1.VideoService.GetProgress:input_type -> streamgate.api.v1.GetProgressRequest
+	36, // 79: streamgate.api.v1.VideoService.WatchProgress:input_type -> streamgate.api.v1.WatchProgressRequest
+	38, // 80: streamgate.api.v1.VideoService.ListJobs:input_type -> streamgate.api.v1.ListJobsRequest
+	42, // 81: streamgate.api.v1.VideoService.StartPreview:input_type -> streamgate.api.v1.StartPreviewRequest
+	14, // 82: streamgate.api.v1.VideoService.ListVideos:output_type -> streamgate.api.v1.ListVideosResponse
+	0,  // 83: streamgate.api.v1.VideoService.CreateVideo:output_type -> streamgate.api.v1.Video
+	18, // 84: streamgate.api.v1.VideoService.BatchUpdateVideos:output_type -> streamgate.api.v1.BatchUpdateVideosResponse
+	0,  // 85: streamgate.api.v1.VideoService.GetVideo:output_type -> streamgate.api.v1.Video
+	0,  // 86: streamgate.api.v1.VideoService.UpdateVideo:output_type -> streamgate.api.v1.Video
+	62, // 87: streamgate.api.v1.VideoService.DeleteVideo:output_type -> google.protobuf.Empty
+	0,  // 88: streamgate.api.v1.VideoService.PublishVideo:output_type -> streamgate.api.v1.Video
+	0,  // 89: streamgate.api.v1.VideoService.UnpublishVideo:output_type -> streamgate.api.v1.Video
+	34, // 90: streamgate.api.v1.VideoService.ReplaceFile:output_type -> streamgate.api.v1.ReplaceFileResponse
+	0,  // 91: streamgate.api.v1.VideoService.DropPreviousFiles:output_type -> streamgate.api.v1.Video
+	26, // 92: streamgate.api.v1.VideoService.ListEarlierFiles:output_type -> streamgate.api.v1.ListEarlierFilesResponse
+	0,  // 93: streamgate.api.v1.VideoService.UndoFileChange:output_type -> streamgate.api.v1.Video
+	0,  // 94: streamgate.api.v1.VideoService.KeepFile:output_type -> streamgate.api.v1.Video
+	0,  // 95: streamgate.api.v1.VideoService.ReleaseFile:output_type -> streamgate.api.v1.Video
+	0,  // 96: streamgate.api.v1.VideoService.TrimVideo:output_type -> streamgate.api.v1.Video
+	0,  // 97: streamgate.api.v1.VideoService.ClipVideo:output_type -> streamgate.api.v1.Video
+	0,  // 98: streamgate.api.v1.VideoService.MakeTrailer:output_type -> streamgate.api.v1.Video
+	37, // 99: streamgate.api.v1.VideoService.GetProgress:output_type -> streamgate.api.v1.Progress
+	37, // 100: streamgate.api.v1.VideoService.WatchProgress:output_type -> streamgate.api.v1.Progress
+	39, // 101: streamgate.api.v1.VideoService.ListJobs:output_type -> streamgate.api.v1.ListJobsResponse
+	43, // 102: streamgate.api.v1.VideoService.StartPreview:output_type -> streamgate.api.v1.Preview
+	82, // [82:103] is the sub-list for method output_type
+	61, // [61:82] is the sub-list for method input_type
+	61, // [61:61] is the sub-list for extension type_name
+	61, // [61:61] is the sub-list for extension extendee
+	0,  // [0:61] is the sub-list for field type_name
 }
 
 func init() { file_streamgate_api_v1_video_proto_init() }
@@ -4135,28 +4316,29 @@ func file_streamgate_api_v1_video_proto_init() {
 	file_streamgate_api_v1_video_content_proto_init()
 	file_streamgate_api_v1_video_proto_msgTypes[0].OneofWrappers = []any{}
 	file_streamgate_api_v1_video_proto_msgTypes[1].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_proto_msgTypes[2].OneofWrappers = []any{}
 	file_streamgate_api_v1_video_proto_msgTypes[3].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[4].OneofWrappers = []any{}
 	file_streamgate_api_v1_video_proto_msgTypes[5].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_proto_msgTypes[6].OneofWrappers = []any{}
 	file_streamgate_api_v1_video_proto_msgTypes[7].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[8].OneofWrappers = []any{}
 	file_streamgate_api_v1_video_proto_msgTypes[9].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_proto_msgTypes[12].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_proto_msgTypes[13].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[11].OneofWrappers = []any{}
 	file_streamgate_api_v1_video_proto_msgTypes[14].OneofWrappers = []any{}
 	file_streamgate_api_v1_video_proto_msgTypes[15].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_proto_msgTypes[28].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_proto_msgTypes[29].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_proto_msgTypes[35].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[16].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[17].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[30].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[31].OneofWrappers = []any{}
 	file_streamgate_api_v1_video_proto_msgTypes[37].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_proto_msgTypes[46].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[39].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[48].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_video_proto_rawDesc), len(file_streamgate_api_v1_video_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   48,
+			NumMessages:   50,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -1,4 +1,4 @@
-// A trailer that was made from a video's beginning is a copy, which no change of the video reaches.
+// A trailer that was made from a video's beginning is deleted with the footage that it shows.
 import { t } from '../lang';
 import { type Video, videoPath } from '../types';
 import { useLoad } from '../use';
@@ -7,5 +7,5 @@ import { useLoad } from '../use';
 export function useTrailerWarning(v: Video): string {
   const { data: trailer } = useLoad<Video>(v.trailer ? videoPath(v.trailer) : null);
   if (trailer?.trailer_of !== v.id) return '';
-  return t('Its public trailer keeps the old beginning. To change that too, make the trailer again afterwards.');
+  return t('If this removes anything that its trailer shows, the trailer is deleted. You can then make it again.');
 }

@@ -23,7 +23,7 @@ import { useAct, useLoad } from '../use';
 import { saveBeforePublishing } from '../saving/unsaved';
 import { metadataOf, type Options, UploadOptions, SourceNotes } from './options';
 import { Title } from '../video/title';
-import { OldFileWarning } from '../video/replace';
+import { NextGateNotice } from '../video/replace';
 
 function Step({ n, title, children, sign = '', done, later }: { n: number; title: string; children?: ComponentChildren; sign?: RingState; done?: number; later?: boolean }): JSX.Element {
   return (
@@ -98,7 +98,7 @@ export function Steps({ id }: { id: string }): JSX.Element {
         <div class="up1"><Title video={v} store={(change) => change().then(video.set)} /></div>
       </Step>
       <Step n={2} title={t('Say who may watch')}>
-        <OldFileWarning video={v} />
+        <NextGateNotice video={v} />
         <ChooseWho of={{ video: id }} busy={act.busy} outcome={v.publish ? 'publish' : 'offer'} chosen={choose} />
         {!v.publish && <p class="note">{t('To add details first or to schedule the video, save it as a draft.')} <a href={to('video', id)}>{t('Not yet')}</a></p>}
         <Fault error={act.error} />

@@ -8,7 +8,7 @@ import type { Gate, Series, Video } from '../types';
 import { Failed, Skeleton } from '../ui/bits';
 import { useLoad } from '../use';
 import { change, setGate } from './actions';
-import { OldFileWarning } from './replace';
+import { NextGateNotice } from './replace';
 
 export function VideoGatePage({ video: v, reload }: { video: Video; reload: () => void }): JSX.Element {
   const series = useLoad<Series>(v.series ? `/v1/series/${v.series}` : null);
@@ -20,8 +20,8 @@ export function VideoGatePage({ video: v, reload }: { video: Video; reload: () =
       <GatePage
         of={v.title}
         back={to('video', v.id)}
-        gate={v.gate}
-        warning={<OldFileWarning video={v} />}
+        gate={v.next_gate?.gate ?? v.gate}
+        warning={<NextGateNotice video={v} />}
         store={store}
       />
     );

@@ -17,13 +17,21 @@ import { useLoad } from '../use';
 import { ReplaceChoice } from './replacechoice';
 import type { SectionProps } from './section';
 
-/** Warns that a gate applies to the old file while the new one is not ready. */
-export function OldFileWarning({ video: v }: { video: Video }): JSX.Element | null {
-  const next = useLoad<Video>(v.replacement ? videoPath(v.replacement) : null, 2_000);
-  if (!next.data || absent(next.error)) return null; // the record is deleted when the file is ready or given up
+/** Says that a wider rule waits for the new file, or has not taken effect because that was given up. */
+export function NextGateNotice({ video: v }: { video: Video }): JSX.Element | null {
+  const record = v.next_gate?.replacement;
+  const next = useLoad<Video>(record ? videoPath(record) : null, 2_000);
+  if (!record) return null;
+  if (absent(next.error)) {
+    return (
+      <Notice sign="cut" title={t('Your last change has not opened the video to more people')}>
+        {t('It was meant for a new file that was discarded. To open the present file, save the rule again.')}
+      </Notice>
+    );
+  }
   return (
-    <Notice bad sign="cut" title={t('The new file is not ready yet')}>
-      {t('What you save here applies to the old file at once. If you open the video to more people, they can watch the old file.')}
+    <Notice sign="idle" title={t('Your last change waits for the new file')}>
+      {t('More people can watch as soon as that is ready. They do not get the old file.')}
     </Notice>
   );
 }

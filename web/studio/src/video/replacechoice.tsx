@@ -22,7 +22,7 @@ const sameLength = 1; // seconds, as the origin counts it
 async function replace(video: string, file: File, options: Options, keeps: boolean): Promise<undefined> {
   const made = await call<{ video: string; metadata: Record<string, string> }>(
     'POST',
-    `/v1/videos/${video}:replace${keeps ? '?keep_previous=true' : ''}`,
+    `/v1/videos/${video}:replace?keep_previous=${keeps}`,
     {},
   );
   await send([file], { video: made.video, metadata: { ...made.metadata, ...metadataOf(options) } });
@@ -66,7 +66,7 @@ export function ReplaceChoice({ video: v, save, busy }: SectionProps): JSX.Eleme
           {t(
             'Viewers get the new file as soon as it is ready. For a day, those who had started the old one can finish it, and you can undo the change.',
           )}{' '}
-          {t('The link, the rule, the title, captions, chapters and a thumbnail that you chose all stay.')}
+          {t('The link, the rule, the title, captions and chapters stay. So does a thumbnail that you uploaded.')}
         </p>
       </>
     );

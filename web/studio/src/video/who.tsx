@@ -12,6 +12,7 @@ import { ConfirmButton } from '../ui/bits';
 import { useLoad } from '../use';
 import { change } from './actions';
 import { Price } from './price';
+import { NextGateNotice } from './replace';
 import type { SectionProps } from './section';
 
 export function WhoMayWatch(props: SectionProps): JSX.Element {
@@ -27,6 +28,7 @@ export function WhoMayWatch(props: SectionProps): JSX.Element {
     <section class="panel">
       <h2>{t('Who may watch')}</h2>
       <p>{v.gate ? <Sentence gate={v.gate} /> : t('Nobody yet.')}</p>
+      <NextGateNotice video={v} />
       {count && (
         <p class="up1 note">{countText(count)}</p>
       )}
@@ -55,7 +57,7 @@ export function WhoMayWatch(props: SectionProps): JSX.Element {
               does={setFree(true)}
             />
           )}
-          {isFree && (
+          {shared && (isFree || v.next_gate) && (
             <ConfirmButton
               label={t('Use the rule of the series')}
               question={t('Viewers who do not meet it lose the picture at once.')}
