@@ -78,6 +78,10 @@ func (s *State) changed(now time.Time, e event) (*model.Video, error) {
 	case setGate:
 		return s.withGate(v, e), nil
 	case setPublish:
+		if e.Publish && !v.Publish && isLosingFootage(v, e.Harmless) {
+			return nil, fault.New("actors/video.SetPublish", fault.Conflict,
+				"viewers would get the old file: publish the video once its new one is ready, or cancel the replacement")
+		}
 		return published(v, e.Publish)
 	case setPoster:
 		if e.Frame != nil && e.Frame.File != v.Manifest.Number() {

@@ -56,7 +56,10 @@ type (
 		Gate     json.RawMessage
 		Harmless model.VideoID // from harmlessReplacement
 	}
-	setPublish struct{ Publish bool }
+	setPublish struct {
+		Publish  bool
+		Harmless model.VideoID // from harmlessReplacement
+	}
 	setPoster  struct {
 		Poster *model.Blob
 		Frame  *model.Frame

@@ -42,7 +42,7 @@ func (s *Videos) SetGate(ctx context.Context, id model.VideoID, gate json.RawMes
 // SetPublish sets whether the video is to be published. That happens once it is packaged and has a
 // gate.
 func (s *Videos) SetPublish(ctx context.Context, id model.VideoID, publish bool) (model.Video, error) {
-	return s.command(ctx, "actors/video.SetPublish", id, setPublish{publish})
+	return s.command(ctx, "actors/video.SetPublish", id, setPublish{publish, s.harmlessReplacement(ctx, id)})
 }
 
 // SetPoster sets the creator's own poster, whose blob is already stored, or nil for the one made from

@@ -146,3 +146,16 @@ func TestATracedFileIsKeptUnlessTheCreatorDeclines(t *testing.T) {
 		})
 	}
 }
+
+func TestDraftIsNotPublishedWithTheFileThatItIsLosing(t *testing.T) {
+	withPaidFilm(t, func(f paidFilm) {
+		f.must(f.SetPublish(f.t.Context(), "v", false))
+		record := f.replace()
+		if _, err := f.SetPublish(f.t.Context(), "v", true); err == nil || f.h.row("v").State == model.Published {
+			f.t.Errorf("it is %s: %v", f.h.row("v").State, err)
+		}
+
+		f.finish(record)
+		f.must(f.SetPublish(f.t.Context(), "v", true))
+	})
+}

@@ -145,7 +145,7 @@ func scriptEvent(c scripttest.Command, s *State) event {
 	case "uncaption":
 		return removeCaptions{c.Words[0]}
 	case "publish":
-		return setPublish{true}
+		return setPublish{Publish: true}
 	case "unpublish":
 		return setPublish{}
 	case "list", "unlist":

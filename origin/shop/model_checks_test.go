@@ -174,7 +174,7 @@ func (h *history) checkTransferred(p *ledgerPass, token model.PassState, now tim
 		p.sold = token
 		h.rules["transferred pass burnt"]++
 	case p.sold.Owner.IsZero() && token.Owner == model.Wallet{0xbb} && p.wasDisputed:
-		p.sold = token
+		p.sold, p.returnedUntil = token, token.Expires
 	default:
 		h.fail(lostStaysLost, "%s was transferred as %v, and is now %v", h.nameOf(p), p.sold, token)
 	}
