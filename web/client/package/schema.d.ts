@@ -4773,7 +4773,7 @@ export interface components {
             description?: string | null;
             gate?: components["schemas"]["Gate"] | null;
             /**
-             * @description How viewers find the series. The default is episodes.
+             * @description How viewers find the series. Until you choose, it is episodes while the series has a gate that is not public, and otherwise link.
              * @enum {string}
              */
             visibility?: "link" | "episodes" | "public";
@@ -4882,7 +4882,7 @@ export interface components {
             av1?: boolean;
             /** @description Whether each wallet gets a marked copy of the new video. */
             trace?: boolean;
-            /** @description Whether the file that is replaced is kept for tracing. */
+            /** @description Whether the file that is replaced is kept for tracing. By default, a traced file is, if the video has room. */
             keep_previous?: boolean;
         };
         CreateUploadLinkRequest: {
@@ -4946,7 +4946,7 @@ export interface components {
             file?: number;
             /** @description Required if the gate has changed since that file was replaced. An undo never changes the gate. */
             use_current_gate?: boolean;
-            /** @description Whether the current file is kept for tracing. */
+            /** @description Whether the current file is kept for tracing. By default, a traced file is, if the video has room. */
             keep_previous?: boolean;
         };
         KeepFileRequest: {
@@ -4964,7 +4964,7 @@ export interface components {
             to_seconds?: number;
             /** @description Whether the old file is deleted as soon as the new one is ready, which ends its sessions, undo and the tracing of its copies. Otherwise it stays a day. */
             drop_previous?: boolean;
-            /** @description Whether the old file is kept for tracing. With drop_previous, it then only loses its sessions. */
+            /** @description Whether the old file is kept for tracing. With drop_previous, it then only loses its sessions. By default, a traced file is kept if the video has room, unless drop_previous is set. */
             keep_previous?: boolean;
         };
         ClipVideoRequest: {
@@ -5592,6 +5592,8 @@ export interface components {
             mail_at?: string;
             /** @description Of its emails, such as `de`. Missing if it is not known. */
             language?: string;
+            /** @description Only a cancellation has named the order. Its id is mistyped, or its payment has not been reported yet. */
+            unknown?: boolean;
         };
         /** @description A person or order of a list. */
         ListedOrder: {
@@ -5638,6 +5640,8 @@ export interface components {
             emails?: number;
             /** @description How many passes go to email accounts, or would. Only with `deliver`. */
             accounts?: number;
+            /** @description How many orders are cancelled because the list shows them as refunded, or would be. */
+            cancelled?: number;
         };
         /** @description A page of orders. */
         ListClaimLinksResponse: {
@@ -8202,6 +8206,24 @@ export interface components {
             kept?: components["schemas"]["KeptFile"][];
             /** @description The next file's content keys begin here at the earliest. Set by an undo. */
             reserved_key_windows?: number;
+            /** @description A wider gate that was set while a new file was being prepared. Until then, `gate` has only its restrictions. */
+            next_gate?: components["schemas"]["NextGate"];
+            /** @description Set if the poster is a frame of the video. It is removed together with that frame. */
+            poster_frame?: components["schemas"]["PosterFrame"];
+        };
+        /** @description A gate that takes effect with the file of one replacement, and never if that is given up. */
+        NextGate: {
+            /** @description Id of the record that prepares the file. */
+            replacement: string;
+            gate?: components["schemas"]["Gate"];
+            /** @description Whether the video becomes a free episode instead. */
+            free?: boolean;
+        };
+        /** @description A moment of a video's file. */
+        PosterFrame: {
+            /** @description Number of the file. */
+            file: number;
+            at_seconds: number;
         };
         /** @description A part of a video. Its times are rounded to frames. */
         Excerpt: {
@@ -8270,6 +8292,8 @@ export interface components {
             first_key_window: number;
             /** @description Whether the replaced file is to be kept for tracing. */
             keep_previous?: boolean;
+            /** @description Whether the file is the video's own show, transcoded. */
+            recording?: boolean;
         };
         /** @description When a video got its current file. */
         Replaced: {
@@ -8284,6 +8308,11 @@ export interface components {
              * @description When the replaced file was deleted.
              */
             previous_deleted_at?: string;
+            /**
+             * Format: date-time
+             * @description Since when the video has begun with the same footage. A trailer that was made from it earlier is deleted.
+             */
+            same_start_since?: string;
         };
         /** @description An earlier file that is kept for tracing. */
         KeptFile: {
@@ -14469,7 +14498,7 @@ export interface operations {
     replaceFile: {
         parameters: {
             query?: {
-                /** @description Whether the old file is kept for tracing. Otherwise its copies can be traced for a day. */
+                /** @description Whether the old file is kept for tracing. By default, a traced file is, if the video has room. Otherwise its copies can be traced for a day. */
                 keep_previous?: boolean;
             };
             header?: {

@@ -1,1 +1,0 @@
-export{t as PassList}from"./list-Aok5InfK.js";

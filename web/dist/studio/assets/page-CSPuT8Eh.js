@@ -1,0 +1,1 @@
+export{t as SetupPage}from"./page-BL2vBiQr.js";

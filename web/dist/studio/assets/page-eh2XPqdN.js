@@ -1,1 +1,0 @@
-export{t as CustomerPage}from"./page-CRWSW6Q_.js";
