@@ -84,9 +84,12 @@ func grantReissueCmd(d Deps, api *kit.API) *cobra.Command {
 		Long: `Give new links to the orders whose links a member or key made and 'grant revoke' ended, and email them
 to the buyers. First cancel the orders that the thief made. For an order without an address, 'streamgate
 passes link' prints the new link.`,
-		Example: "  streamgate passes orders 0xe7f1… --state ended\n  streamgate grant reissue key:x7q2m4kd5a",
+		Example: "  streamgate passes orders 0xe7f1…\n  streamgate grant reissue key:x7q2m4kd5a",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return kit.Show(cmd.Context(), api, "POST", "/v1/claim_links:reissue", map[string]string{"created_by": args[0]}, func(r reissued) error {
+				if r.Links > r.Emails {
+					fmt.Fprintln(d.Err, "the others lack an address, or need it checked: see 'streamgate passes orders PASS --state open'")
+				}
 				_, err := fmt.Fprintf(d.Out, "New links: %d. Sent by email: %d.\n", r.Links, r.Emails)
 				return err
 			})
@@ -121,7 +124,7 @@ func (r revoked) print(d Deps, actor string) error {
 	}
 	fmt.Fprintf(d.Err, "Grants revoked: %d\n", *r.Count)
 	if r.Links > 0 {
-		fmt.Fprintf(d.Err, "Unused claim links among them: %d. Cancel the orders that a thief made ('streamgate passes orders PASS --state ended' "+
+		fmt.Fprintf(d.Err, "Unused claim links among them: %d. Cancel the orders that a thief made ('streamgate passes orders PASS' "+
 			"lists all), and then email new links to the other buyers: streamgate grant reissue %s\n", r.Links, kit.Printable(actor))
 	}
 	if len(r.Ended) == 0 {

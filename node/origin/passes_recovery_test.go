@@ -98,7 +98,7 @@ func TestCreatorCanUndoATheftByRecovery(t *testing.T) {
 	if all, err := p.passes.Buyers.Recover(p.tokenFor(o), toPasskey(thief)); err == nil {
 		t.Errorf("the thief, who still reads her email, recovers %+v", all)
 	}
-	_, err = p.passes.Buyers.TrustMailbox(course, buyer, "ida@new.example")
+	_, err = p.passes.Buyers.TrustMailbox(course, account.Maker{}, buyer, "ida@new.example")
 	succeed(t, err)
 	if all := p.passes.Buyers.PurchasesOf("ida@new.example"); len(all) != 1 || !all[0].Recoverable || len(p.passes.Buyers.PurchasesOf(buyer)) != 0 {
 		t.Errorf("with a new address: %+v", all)

@@ -268,6 +268,9 @@ func (s *Server) revokeGrants(w http.ResponseWriter, r *http.Request) error {
 	var ended []grant
 	counts := map[string]int{}
 	var failed error
+	if s.Passes != nil {
+		failed = s.Passes.Orders.Distrust(func(actor string) bool { return wanted(grant{CreatedBy: actor}) && !spared[actor] })
+	}
 	for _, k := range s.grantKinds() {
 		if k.end == nil || k.ofViewer || !who.May(k.write) {
 			continue

@@ -295,7 +295,7 @@ func TestFormLimitsANetworkAndTokensEndWithTheirAddress(t *testing.T) {
 		w.wantRefusal(err, fault.TooMany, "too many")
 
 		token := w.cards.Token(her.id)
-		_, err = w.passes.Buyers.TrustMailbox(course, her.id, "ida@new.example")
+		_, err = w.passes.Buyers.TrustMailbox(course, account.Maker{}, her.id, "ida@new.example")
 		w.must(err)
 		for _, wrong := range []string{token, her.id, her.id + ".", her.Secret, ""} {
 			w.wantRefusal(w.cards.Cancel(w.t.Context(), wrong, false), fault.NotFound, "no longer works")

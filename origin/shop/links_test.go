@@ -145,3 +145,30 @@ func TestRevokedReplacementLinkEndsAndItsOrderGetsANewOne(t *testing.T) {
 		w.want(p, cards.Fulfilled, 1)
 	})
 }
+
+func TestStolenKeyLosesTheLinksThatItReadAndTheAddressesThatItSet(t *testing.T) {
+	simulate(t, setup{}, func(w *world) {
+		shop, thief := account.Maker{By: "key:shop"}, account.Maker{By: "key:stolen"}
+		ask := func(by account.Maker, id, email string) {
+			_, err := w.passes.Orders.Links(course, by, passes.NewOrder{ID: id, Email: email})
+			w.must(err)
+		}
+		for _, id := range []string{"untouched", "read", "readdressed", "mailed"} {
+			ask(shop, id, id+"@yard.example")
+		}
+		ask(thief, "read", "")
+		ask(thief, "readdressed", "thief@yard.example")
+		_, err := w.passes.Buyers.TrustMailbox(course, thief, "mailed", "thief@yard.example")
+		w.must(err)
+
+		w.must(w.passes.Orders.Distrust(func(actor string) bool { return actor == thief.By }))
+		for id, want := range map[string]struct {
+			maker      account.Maker
+			isWithheld bool
+		}{"untouched": {shop, false}, "read": {thief, false}, "readdressed": {thief, true}, "mailed": {shop, true}} {
+			if o, _ := w.passes.Orders.With(course, id); o.Maker != want.maker || o.Withheld != want.isWithheld {
+				w.t.Errorf("%s belongs to %v, and is withheld: %t", id, o.Maker, o.Withheld)
+			}
+		}
+	})
+}

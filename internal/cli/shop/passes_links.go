@@ -25,7 +25,18 @@ func passesLinkCmd(api *kit.API) *cobra.Command {
 			if err := addUntil(in, "paid_until", until); err != nil {
 				return err
 			}
-			return passCall(cmd.Context(), api, args[0], "/claim_links", in, func(out map[string]any) any {
+			var out map[string]any
+			if err := api.Call(cmd.Context(), "POST", client.Path("/v1/passes/%s/claim_links", args[0]), in, &out); err != nil {
+				return err
+			}
+			switch out["state"] { // a script would send the dead link
+			case "cancelling", "cancelled", "kept":
+				return fault.New("internal/cli/shop.passesLink", fault.Conflict, "the order is cancelled: if it has been paid again, --again gives it a new pass")
+			case "ended":
+				return fault.New("internal/cli/shop.passesLink", fault.Conflict, "the order's paid time is over: give it a later --until")
+			}
+
+			return printPassAnswer(api, out, func(out map[string]any) any {
 				isDelivered := deliver == "email" && out["state"] == "claiming"
 				if isDelivered {
 					fmt.Fprintln(api.Err, "the pass is on its way to the buyer's email account")
@@ -35,10 +46,7 @@ func passesLinkCmd(api *kit.API) *cobra.Command {
 				if mail != "" {
 					fmt.Fprintln(api.Err, "email:", cmp.Or(out["mail_state"], any("not sent; for a replaced link, use 'streamgate passes mail'")))
 				}
-				switch out["state"] {
-				case "cancelling", "cancelled", "kept":
-					fmt.Fprintln(api.Err, "if it has been paid again, --again gives it a new pass")
-				case "claimed":
+				if out["state"] == "claimed" {
 					fmt.Fprintln(api.Err, "if its pass expires, 'streamgate passes renew --order' extends it")
 				}
 				return out["url"]

@@ -109,7 +109,7 @@ func (s *Handlers) makeClaimLink(w http.ResponseWriter, r *http.Request, contrac
 		if made[0].Replaced { // it keeps the address that the creator gave it
 			address = ""
 		}
-		if made[0], err = s.mailLink(contract, in.ID, address, false); err != nil {
+		if made[0], err = s.mailLink(r, contract, in.ID, address, false); err != nil {
 			return err
 		}
 	}

@@ -42,9 +42,9 @@ func canBeMailed(o passes.Order) bool { return !o.IsCancelled() && o.State != pa
 func isErased(o passes.Order) bool { return o.ID == "" }
 
 // mailLink sends the link of an order to an address, or to the one that it has.
-func (s *Handlers) mailLink(contract model.Address, id, address string, again bool) (passes.Order, error) {
+func (s *Handlers) mailLink(r *http.Request, contract model.Address, id, address string, again bool) (passes.Order, error) {
 	const op = "origin/api/shop.mailLink"
-	o, err := s.Passes.Buyers.TrustMailbox(contract, id, address)
+	o, err := s.Passes.Buyers.TrustMailbox(contract, account.CallerOf(r.Context()).Maker(), id, address)
 	switch {
 	case err != nil:
 	case !canBeMailed(o):
@@ -80,7 +80,7 @@ func (s *Handlers) mailClaimLink(w http.ResponseWriter, r *http.Request, contrac
 		return err
 	}
 
-	o, err := s.mailLink(contract, id, in.Mail, true)
+	o, err := s.mailLink(r, contract, id, in.Mail, true)
 	if err != nil {
 		return err
 	}

@@ -145,7 +145,7 @@ func refundShare(ctx context.Context, api *stripe.Client, payment string, share 
 // whyRefunded completes a sentence for the team.
 var whyRefunded = map[entitlement.Attention]string{
 	entitlement.PaidWithoutPass:        "its pass could not be delivered or renewed",
-	entitlement.PaidWithoutVideos:      "it was paid while its pass opened no video",
+	entitlement.PaidWithoutVideos:      "no video of its pass has played since it was paid",
 	entitlement.ChargedAfterCancelling: "the member had cancelled before the payment",
 	entitlement.PaidOnChain:            "its wallet has also paid on the chain for the same time",
 	entitlement.Duplicate:              "another order pays for the same time",

@@ -281,7 +281,7 @@ func TestANewMailboxDoesNotLearnTheName(t *testing.T) {
 		"with the name": {func(o *origin) { link(o, passes.NewOrder{Name: "Ida", Email: other}) }, "Hello Ida,"},
 		"repeated":      {func(o *origin) { o.order("1001", other) }, "Hello,"},
 		"emailed": {func(o *origin) {
-			_, err := o.orders.Buyers.TrustMailbox(course, "1001", other)
+			_, err := o.orders.Buyers.TrustMailbox(course, account.Maker{}, "1001", other)
 			must(t, err)
 		}, "Hello,"},
 		"issued again": {func(o *origin) {

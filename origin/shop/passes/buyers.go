@@ -9,6 +9,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/locale"
+	"github.com/streamgate/streamgate/origin/account"
 )
 
 // Buyers finds orders by their person: to write to them, to recover their passes, and to erase them.
@@ -119,7 +120,7 @@ func (s Buyers) newToken(ref OrderRef, p purpose) string {
 
 // TrustMailbox notes that the creator sends an order's link by email, and returns the order. Its buyer can then ask for
 // the link again, and recover the pass. With an address, the order gets that one.
-func (s Buyers) TrustMailbox(contract model.Address, id, address string) (Order, error) {
+func (s Buyers) TrustMailbox(contract model.Address, by account.Maker, id, address string) (Order, error) {
 	const op = "origin/shop/passes.TrustMailbox"
 	n, err := NewOrder{Email: address}.tidy()
 	if err != nil {
@@ -141,6 +142,7 @@ func (s Buyers) TrustMailbox(contract model.Address, id, address string) (Order,
 	if o.ID != "" { // an erased order stays erased
 		o.Readdressed = o.isReaddressedAfter(n)
 		o.setEmail(cmp.Or(n.Email, o.Email))
+		o.noteAddress(was.email(), by)
 	}
 	if was.Withheld || was.Email != o.Email {
 		err = s.commit(c, &o)

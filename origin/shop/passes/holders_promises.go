@@ -15,7 +15,7 @@ import (
 type Promise struct {
 	Token  string
 	Wallet model.Wallet // zero until a link is claimed
-	// Stays are the wallets in which the origin has put the pass, oldest first. The last one is Wallet, unless it is parked.
+	// Stays are the wallets in which the origin has put the pass, oldest first. The last one is Wallet, if that is set.
 	Stays     []Stay
 	Passkey   bool
 	InAccount bool // Wallet is an email account, and so also that of a passkey
@@ -89,6 +89,9 @@ func promiseOf(o *order, p *pass, now time.Time) Promise {
 		r.Since = o.CreatedAt
 		r.Name, r.Email = o.Name, o.email()
 		r.Replacing = o.Replacing
+		if status.Phase == PhaseReplacing {
+			r.Wallet = model.Wallet{} // it is parked
+		}
 		r.RelinkedAt, r.RecoveredAt = o.RelinkedAt, o.RecoveredAt
 		if r.Source != FromSale { // the origin made that id up
 			r.Order = o.ID

@@ -47,6 +47,9 @@ type order struct {
 	// Readdressed is set if its address comes from a request without its name. Emails then omit the name, because that
 	// caller may have chosen a mailbox of its own.
 	Readdressed bool `json:"readdressed,omitempty"`
+	// ShownTo has those besides Maker who were given its unused link, and AddressBy whoever changed its address last.
+	ShownTo   []string `json:"shown_to,omitempty"`
+	AddressBy string   `json:"address_by,omitempty"`
 	// Language is that of its emails; empty if it is not known.
 	Language locale.Language `json:"language,omitempty"`
 
@@ -103,6 +106,9 @@ func (c *collection) view(o *order) Order {
 	}
 	if status.Phase == PhaseReplacing && o.Ended {
 		out.State = OrderEnded
+	}
+	if o.Withheld && out.State == OrderOpen {
+		out.Detail = cmp.Or(out.Detail, "its link is not emailed until you send it: check the address first")
 	}
 	out.InAccount = c.accounts[out.Wallet]
 

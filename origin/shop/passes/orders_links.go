@@ -102,7 +102,13 @@ func (s Orders) Links(contract model.Address, by account.Maker, wanted ...NewOrd
 			o.Readdressed = readdressed
 		}
 
+		address := o.email()
 		changed := c.setTerms(&o, n, known)
+		if known {
+			o.noteAddress(address, by)
+			changed = c.noteReader(&o, by) || changed
+		}
+
 		wasRevoked := o.Ended && (c.passes[o.Number] == nil || o.Replacing)
 		if !known || wasRevoked {
 			o.Maker = by
@@ -135,6 +141,7 @@ func (s Orders) Links(contract model.Address, by account.Maker, wanted ...NewOrd
 // nextLink gives an order a new link, which ends the previous one.
 func (o *order) nextLink() {
 	o.Generation++
+	o.ShownTo = nil
 	if o.Generation > 1 {
 		o.RelinkedAt = time.Now().UTC()
 	}

@@ -185,7 +185,7 @@ var phaseNames = [...]struct {
 	PhaseMinting:   {OrderClaiming, Arriving, Arriving, ""},
 	PhaseNotMinted: {OrderFailed, NotArrived, NotArrived, ""},
 	PhaseHeld:      {OrderClaimed, Held, Held, ""},
-	PhaseReplacing: {OrderOpen, Held, Held, ""},
+	PhaseReplacing: {OrderOpen, Held, Unclaimed, ""},
 	PhaseMoving:    {OrderClaiming, Arriving, Arriving, ""},
 	PhaseBurning:   {OrderCancelling, TakingBack, TakingBack, ""},
 	PhaseNotBurnt:  {OrderFailed, Held, Held, ""},

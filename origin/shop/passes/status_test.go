@@ -34,7 +34,7 @@ func TestEachListTranslatesTheSameStatus(t *testing.T) {
 		"sent to the chain": {order{}, passIn(Sent), PhaseMinting, "claiming arriving arriving"},
 		"a refused minting": {order{}, passIn(Failed), PhaseNotMinted, "failed failed failed"},
 		"a renewal":         {order{}, passIn(Done, change{Kind: renewal, State: Sent}), PhaseHeld, "claimed renewing held"},
-		"a replaced link":   {order{Replacing: true}, passIn(Done), PhaseReplacing, "open held held"},
+		"a replaced link":   {order{Replacing: true}, passIn(Done), PhaseReplacing, "open held unclaimed"},
 		"a move":            {order{}, passIn(Done, change{Kind: move, State: Waiting, To: bob}), PhaseMoving, "claiming arriving arriving"},
 		"a failed move":     {order{}, passIn(Done, change{Kind: move, State: Failed, To: bob}), PhaseHeld, "claimed held held"},
 

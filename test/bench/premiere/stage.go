@@ -11,6 +11,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/gate"
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/fleet"
 	"github.com/streamgate/streamgate/test/harness/netlab"
@@ -58,7 +59,7 @@ func (s *stage) start(ctx context.Context) (err error) {
 		return err
 	}
 	if s.erc721 {
-		s.gate = chain.CrowdGate(30 * time.Second) // the default of recheck
+		s.gate = gate.WithDefaultSeats(chain.CrowdGate(30 * time.Second)) // the default of recheck
 	}
 	return nil
 }
