@@ -60,7 +60,7 @@ type (
 		Publish  bool
 		Harmless model.VideoID // from harmlessReplacement
 	}
-	setPoster  struct {
+	setPoster struct {
 		Poster *model.Blob
 		Frame  *model.Frame
 	}

@@ -296,7 +296,9 @@ func afterRestore(t *testing.T, downtime time.Duration) {
 	resold := w.bought(sale)
 	newOwner := w.transfer(resold, w.awaitCardOrder(resold, "fulfilled"))
 	takenBack := w.bought(sale)
-	w.cancelled(w.awaitCardOrder(takenBack, "fulfilled").pass())
+	w.awaitCardOrder(takenBack, "fulfilled")
+	w.must(w.post("/v1/passes/"+w.pass+"/claim_links:cancel", map[string]any{"order_id": takenBack.id(), "keep_money": true}, nil))
+	w.awaitOrder(takenBack.id(), "cancelled")
 	w.origin.Kill()
 	for i, f := range later {
 		if i%2 == 1 {
