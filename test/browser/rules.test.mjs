@@ -129,6 +129,43 @@ test('a rule that shuts a viewer out asks first, with numbers and names', async 
   await watch.page.close();
 });
 
+test('a second device takes over the seat of a paused page', async () => {
+  const { watch_url: link } = await studio.api('GET', `/v1/videos/${video}`);
+  const gate = { erc721: { chain: demo.chain_id, contract: demo.contract }, seats_per_token: 1 };
+  await studio.api('PUT', `/v1/videos/${video}/gate`, gate);
+
+  const first = new WatchPage(await browser.context.newPage());
+  await first.open(link);
+  await first.awaitState('active');
+  await first.page.locator('video').first().evaluate((v) => v.pause());
+
+  const second = new WatchPage(await browser.context.newPage());
+  await second.open(link);
+  await second.page.waitForSelector('[data-state=active]', { timeout: 90_000 });
+  await first.page.getByRole('button', { name: 'Watch here' }).waitFor();
+  await Promise.all([first.page.close(), second.page.close()]);
+  await page.bringToFront();
+});
+
+test('a pass from here has three seats, and counts after its expiry only if the creator says so', async () => {
+  const { contract } = await studio.api('POST', '/v1/passes', { name: 'Crew', lasts_seconds: 86_400 });
+  await studio.api('PUT', `/v1/videos/${video}/gate`, { erc5643: { chain: demo.chain_id, contract } });
+  await page.goto(`${demo.origin}/#/video/${video}/gate`);
+  await page.reload();
+  const seats = page.getByLabel('Viewers for each pass at a time');
+  assert.equal(await seats.inputValue(), '3');
+
+  await page.getByLabel('Expired passes count').check();
+  await seats.selectOption('No limit');
+  await see('expired or not');
+  await studio.review('terms');
+  await studio.press('Save');
+  await studio.press('Save anyway');
+  await page.getByRole('button', { name: 'Saved' }).waitFor();
+  const gate = await studio.api('GET', `/v1/videos/${video}/gate`);
+  assert.deepEqual([gate.erc721.admit_expired, gate.seats_per_token], [true, 0]);
+});
+
 test('the first rule of a series warns about the rules that it replaces', async () => {
   await studio.api('PUT', `/v1/videos/${video}/gate`, { allow: [alice.address, bob.address] });
   series = (await studio.api('POST', '/v1/series', { title: 'Seams' })).id;

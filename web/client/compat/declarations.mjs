@@ -6,7 +6,11 @@ import { pinned } from './releases.mjs';
 /** The only enums in answers that may grow, with the values that each release has added. These need a pin. */
 export const growing = {
   EventType: [['0.6', 'order.cancelled order.withdrawn order.resumed check.failing check.recovered']],
-  'Grant.kind': [['0.6', 'offer_link royalty sale stripe_account']],
+  'Grant.kind': [
+    ['0.6', 'offer_link royalty sale stripe_account'],
+    ['0.7', 'alert_address'],
+  ],
+  Scope: [['0.7', 'orders:write']],
   'PassHolder.source': [['0.6', 'card']],
 };
 

@@ -6607,7 +6607,7 @@ export interface components {
         /** @description Something that gives access or directs money. */
         Grant: {
             /** @enum {string} */
-            kind: "alert_address" | "claim_link" | "invitation" | "key" | "login_link" | "member" | "node" | "node_invitation" | Since<"0.6", "offer_link"> | "preview" | "recovered_passkey" | "recovery_link" | Since<"0.6", "royalty"> | Since<"0.6", "sale"> | "stream_key" | Since<"0.6", "stripe_account"> | "studio_session" | "upload_link" | "viewer_link" | "viewer_session" | "webhook";
+            kind: Since<"0.7", "alert_address"> | "claim_link" | "invitation" | "key" | "login_link" | "member" | "node" | "node_invitation" | Since<"0.6", "offer_link"> | "preview" | "recovered_passkey" | "recovery_link" | Since<"0.6", "royalty"> | Since<"0.6", "sale"> | "stream_key" | Since<"0.6", "stripe_account"> | "studio_session" | "upload_link" | "viewer_link" | "viewer_session" | "webhook";
             id: string;
             /** @description A name or title, a webhook's URL, a node's roles, or a viewer's external_id. */
             name?: string;
@@ -6627,10 +6627,10 @@ export interface components {
             /** @description The name of the member or key in created_by. Only in lists, for callers with people:read. */
             creator_name?: string;
             /**
-             * @description Set if that member or key has lost access. Only in lists, for callers with people:read.
+             * @description Set if that member or key has lost access, and then always ended. Only in lists, for callers with people:read.
              * @enum {string}
              */
-            creator_status?: "ended";
+            creator_status?: "ended" | "restricted";
             /** @description Where the money goes: the wallet of a sale or a royalty, the URL of an offer_link, or a Stripe account. Missing for a free sale, and for one that was made elsewhere and was not read when it was offered. */
             payee?: string;
             /** @description As in StripeAccount. */
@@ -6663,7 +6663,7 @@ export interface components {
          * @description A scope that ends in :write includes :read
          * @enum {string}
          */
-        Scope: "videos:read" | "videos:write" | "orders:write" | "sessions:read" | "people:read" | "people:write" | "nodes:read" | "nodes:write" | "audit:read" | "viewers:read" | "viewers:write";
+        Scope: "videos:read" | "videos:write" | Since<"0.7", "orders:write"> | "sessions:read" | "people:read" | "people:write" | "nodes:read" | "nodes:write" | "audit:read" | "viewers:read" | "viewers:write";
         /** @description A key for programs that use the API. */
         Key: {
             id: string;

@@ -43,7 +43,7 @@ type Grant struct {
 	Restricted *bool `protobuf:"varint,9,opt,name=restricted,proto3,oneof" json:"restricted,omitempty"`
 	// The name of the member or key in created_by. Only in lists, for callers with people:read.
 	CreatorName *string `protobuf:"bytes,10,opt,name=creator_name,json=creatorName,proto3,oneof" json:"creator_name,omitempty"`
-	// Set if that member or key has lost access. Only in lists, for callers with people:read.
+	// Set if that member or key has lost access, and then always ended. Only in lists, for callers with people:read.
 	CreatorStatus *string `protobuf:"bytes,11,opt,name=creator_status,json=creatorStatus,proto3,oneof" json:"creator_status,omitempty"`
 	// Where the money goes: the wallet of a sale or a royalty, the URL of an offer_link, or a Stripe account. Missing for a
 	// free sale, and for one that was made elsewhere and was not read when it was offered.
@@ -644,7 +644,7 @@ var File_streamgate_api_v1_grant_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_grant_proto_rawDesc = "" +
 	"\n" +
-	"\x1dstreamgate/api/v1/grant.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\x8e\a\n" +
+	"\x1dstreamgate/api/v1/grant.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\x99\a\n" +
 	"\x05Grant\x12\x83\x02\n" +
 	"\x04kind\x18\x01 \x01(\tB\xee\x01\x8a\xe7\x18\xe9\x01\x12\xe6\x01alert_address claim_link invitation key login_link member node node_invitation offer_link preview recovered_passkey recovery_link royalty sale stream_key stripe_account studio_session upload_link viewer_link viewer_session webhookR\x04kind\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\x12\x17\n" +
@@ -661,8 +661,8 @@ const file_streamgate_api_v1_grant_proto_rawDesc = "" +
 	"restricted\x18\t \x01(\bH\x06R\n" +
 	"restricted\x88\x01\x01\x12&\n" +
 	"\fcreator_name\x18\n" +
-	" \x01(\tH\aR\vcreatorName\x88\x01\x01\x127\n" +
-	"\x0ecreator_status\x18\v \x01(\tB\v\x8a\xe7\x18\a\x12\x05endedH\bR\rcreatorStatus\x88\x01\x01\x12\x19\n" +
+	" \x01(\tH\aR\vcreatorName\x88\x01\x01\x12B\n" +
+	"\x0ecreator_status\x18\v \x01(\tB\x16\x8a\xe7\x18\x12\x12\x10ended restrictedH\bR\rcreatorStatus\x88\x01\x01\x12\x19\n" +
 	"\x05payee\x18\f \x01(\tH\tR\x05payee\x88\x01\x01\x12\x1b\n" +
 	"\x06paused\x18\r \x01(\bH\n" +
 	"R\x06paused\x88\x01\x01\x12!\n" +
