@@ -141,7 +141,7 @@ test('a second device takes over the seat of a paused page', async () => {
 
   const second = new WatchPage(await browser.context.newPage());
   await second.open(link);
-  await second.page.waitForSelector('[data-state=active]', { timeout: 90_000 });
+  await second.page.waitForSelector('body[data-state=active]', { timeout: 90_000 });
   await first.page.getByRole('button', { name: 'Watch here' }).waitFor();
   await Promise.all([first.page.close(), second.page.close()]);
   await page.bringToFront();
