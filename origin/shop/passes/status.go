@@ -78,6 +78,9 @@ func statusOf(o *order, p *pass, now time.Time) Status {
 	last := p.last()
 	s.NotMoved = last.Kind == move && last.State == Failed
 	s.NotRenewed = last.Kind == renewal && last.State == Failed
+	if i := p.next(); i >= 0 { // it waits behind that one
+		last.Detail = cmp.Or(last.Detail, p.Changes[i].Detail)
+	}
 	if p.taken { // the failed minting was another wallet's
 		s.Detail = last.Detail
 	} else if s.Phase < PhaseCancelled {

@@ -11,6 +11,7 @@ import (
 	"github.com/ethereum/go-ethereum/params"
 
 	"github.com/streamgate/streamgate/contracts/bindings"
+	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
@@ -129,7 +130,11 @@ func TestMoveBurnsNothingThatItCannotMintAgain(t *testing.T) {
 			_, err := w.useLink(":replace", "1", bob)
 			w.must(err)
 			w.awaitDetail("1", c.detail)
-			w.wantOwner(o, ada)
+			if isParked := c.detail == "daily budget"; !isParked { // no budget keeps a pass with a thief
+				w.wantOwner(o, ada)
+			} else if owner := w.ownerOf(o); owner[0] != 0xde {
+				t.Errorf("the pass is with %s", owner)
+			}
 			c.mend(w)
 			wait.Until(t, "the pass has moved", func() bool { return w.ownerOf(o) == bob })
 		})
@@ -139,9 +144,12 @@ func TestMoveBurnsNothingThatItCannotMintAgain(t *testing.T) {
 func TestMoveIsFinishedAlthoughMoneyAndBudgetRunOutAfterItsBurn(t *testing.T) {
 	w := newWorld(t, setup{})
 	o := w.claimed("1", ada)
+	var link order
+	w.must(w.post("/v1/passes/"+w.pass+"/claim_links:replace", map[string]string{"order_id": "1"}, &link))
+	w.awaitEvent(model.PassMoved) // out of ada's wallet
+
 	w.chain.Pause()
-	_, err := w.useLink(":replace", "1", bob)
-	w.must(err)
+	w.must(w.post("/v1/claims", map[string]string{"secret": link.secret(), "wallet": bob.Hex()}, nil))
 	w.awaitPending(1)
 	w.allowOnly(gwei(1))
 	w.chain.Fund(w.operator.address, gwei(1_000_000))
