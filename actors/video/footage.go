@@ -40,7 +40,9 @@ func isLosingFootage(v model.Video, harmless model.VideoID) bool {
 // withGate returns the record after setGate, nil if it would not change.
 func (s *State) withGate(before model.Video, e setGate) *model.Video {
 	v := before
-	v.Gate, v.NextGate, v.Free = e.Gate, nil, false
+	v.Gate = e.Gate
+	v.NextGate = nil
+	v.Free = false
 	if isLosingFootage(v, e.Harmless) {
 		v.Gate = gate.Meanwhile(before.Gate, e.Gate, s.parseGate)
 	}
@@ -66,7 +68,9 @@ func deferFree(v *model.Video, before model.Video, e edit) {
 		if v.NextGate != nil { // it tells the series that the video has been given its gate
 			next.Gate = v.NextGate.Gate
 		}
-		v.Gate, v.NextGate, v.Free = before.Gate, &next, false
+		v.Gate = before.Gate
+		v.NextGate = &next
+		v.Free = false
 	case becomesFree, isWaiting && (e.Free != nil || v.Series != before.Series):
 		v.NextGate = nil
 	}

@@ -136,7 +136,7 @@ func (p subject) held(out *answer, t model.ERC721Rule, n nature, ids []string, w
 			return
 		}
 
-		// Some contracts leave tokens that no longer count out of the balance. Naming them must not bring them back.
+		// Some contracts leave expired tokens out of the balance. Naming their ids must not make them count.
 		balance := s.readWord(t.Chain, t.Contract, balanceOf(owner))
 		if counted[owner]++; !isWord(balance) || new(big.Int).SetBytes(balance.Data).Cmp(big.NewInt(counted[owner])) >= 0 {
 			held = append(held, id)

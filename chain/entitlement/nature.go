@@ -105,12 +105,12 @@ func (s *factView) expiryOf(chain model.ChainID, contract model.Address, n natur
 func (s *factView) candidates(t model.ERC721Rule, n nature, w model.Wallet) []string {
 	ids := s.receivedTokens(t.Chain, t.Contract, w, seenRead)
 	if _, isListed := s.facts[read{t.Chain, t.Contract, string(w[:]), seenRead}]; !isListed {
-		return nil // that takes no request, so the calls below can share the next one
+		return nil // the list costs no request, so wait for it, and then make all calls in one round
 	}
 
 	var owned uint64
 	for _, id := range ids {
-		s.expiryOf(t.Chain, t.Contract, n, id)
+		s.expiryOf(t.Chain, t.Contract, n, id) // so that it is read in the same round as the owner
 		if owner, _ := addressOf(s.readWord(t.Chain, t.Contract, ownerOf(id)).Data); owner == w {
 			owned++
 		}
@@ -118,7 +118,8 @@ func (s *factView) candidates(t model.ERC721Rule, n nature, w model.Wallet) []st
 
 	balance := s.readWord(t.Chain, t.Contract, balanceOf(w))
 	isEnough := n == coin && owned >= t.Min
-	if isEnough || !isWord(balance) || new(big.Int).SetBytes(balance.Data).Cmp(new(big.Int).SetUint64(owned)) <= 0 || !s.hasAll(t.Contract) {
+	hasMore := isWord(balance) && new(big.Int).SetBytes(balance.Data).Cmp(new(big.Int).SetUint64(owned)) > 0
+	if isEnough || !hasMore || !s.hasAll(t.Contract) {
 		return ids
 	}
 	return appendNew(ids, s.receivedTokens(t.Chain, t.Contract, w, receivedRead))

@@ -51,7 +51,8 @@ func (s *StricterGates) Run(ctx context.Context) error {
 	case <-s.Catalog.Loaded():
 	}
 
-	for ctx.Err() == nil {
+	// Each attempt reads the gates' contracts again, so one chain that is down must not use up the others' providers.
+	for pause := searchAgain; ctx.Err() == nil; pause = min(2*pause, time.Hour) {
 		found, err := s.load(ctx)
 		if err == nil { // other checks report a chain or a database that fails
 			s.found.Store(&found)
@@ -59,7 +60,7 @@ func (s *StricterGates) Run(ctx context.Context) error {
 		}
 		select {
 		case <-ctx.Done():
-		case <-time.After(searchAgain):
+		case <-time.After(pause):
 		}
 	}
 	return nil
@@ -68,7 +69,8 @@ func (s *StricterGates) Run(ctx context.Context) error {
 func (s *StricterGates) load(ctx context.Context) (found stricter, err error) {
 	raw, err := s.Rows.Get([]byte(stricterRow))
 	if err == nil {
-		return found, json.Unmarshal(raw, &found)
+		err = json.Unmarshal(raw, &found)
+		return found, err
 	}
 	if fault.KindOf(err) != fault.NotFound {
 		return found, err

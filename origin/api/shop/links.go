@@ -33,7 +33,12 @@ type orderBody struct {
 func (s *Handlers) orderOf(r *http.Request, o passes.Order, sent ...string) orderBody {
 	status := s.mailStatus(o) // it depends on the address
 	o.Name, o.Email = disclose(r, o.Name, sent...), disclose(r, o.Email, sent...)
-	return orderBody{o, o.Phase == passes.PhaseBurning || o.Phase == passes.PhaseNotBurnt, !o.HadLink && o.Wallet.IsZero(), status}
+	return orderBody{
+		Order:         o,
+		CanStillWatch: o.Phase == passes.PhaseBurning || o.Phase == passes.PhaseNotBurnt,
+		Unknown:       !o.HadLink && o.Wallet.IsZero(),
+		Status:        status,
+	}
 }
 
 func (s *Handlers) mailStatus(o passes.Order) *mail.Status {
