@@ -152,7 +152,7 @@ func (c *cluster) compareVideos() error {
 	for _, v := range c.world.videos {
 		errs = append(errs, c.awaitVideo(v))
 	}
-	for _, by := range filter(c.world.open(adminToken, apiKey), func(g *grant) bool { return g.kind == adminToken || g.test }) {
+	for _, by := range filter(c.world.open(adminToken, apiKey), func(g *grant) bool { return g.kind == adminToken || (g.test && g.may(videosRead)) }) {
 		var got, want []string
 		items, err := c.list(by, "videos", "")
 		for _, i := range items {

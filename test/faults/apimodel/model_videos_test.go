@@ -40,6 +40,7 @@ type video struct {
 	state       state
 	upload      *upload // the only one that it may have
 	gate        gate
+	nextGate    *gate // of a replacement: a wider gate that takes effect with its file
 	publish     bool
 	files       []*file // all that it ever had, the current one last
 	replacement *video
@@ -93,6 +94,13 @@ func (v *video) earlierFiles() []*file {
 	return filter(v.files, func(f *file) bool { return !f.dropped && f != v.current() })
 }
 
+// isOutsider reports whether the gate admits a viewer whom that of an earlier file refused.
+func (v *video) isOutsider(viewer string) bool {
+	return v.gate.admits(viewer) && slices.ContainsFunc(v.earlierFiles(), func(f *file) bool { return !f.gate.admits(viewer) })
+}
+
+func (v *video) admitsOutsiders() bool { return slices.ContainsFunc(viewers, v.isOutsider) }
+
 func (v *video) playable() bool { return !v.deleted && v.publish && v.state == packaged }
 
 // visibleTo reports whether the video exists for a caller.
@@ -107,6 +115,21 @@ func (v *video) delete() {
 	}
 }
 
+// setGate narrows a gate at once. During a replacement, a wider one waits for the new file.
+func (v *video) setGate(g gate) {
+	isBeingReplaced := v.replacement != nil && !v.replacement.deleted
+	isWider := slices.ContainsFunc(viewers, func(viewer string) bool { return g.admits(viewer) && !v.gate.admits(viewer) })
+	if isBeingReplaced && isWider {
+		v.replacement.nextGate = &g
+		return
+	}
+
+	v.gate = g
+	if isBeingReplaced {
+		v.replacement.nextGate = nil
+	}
+}
+
 // transcode applies the result of a complete upload, and returns the video that got a new file, or nil.
 func (v *video) transcode() *video {
 	film := v.upload.film
@@ -116,9 +139,13 @@ func (v *video) transcode() *video {
 	}
 	v.upload, v.state = nil, packaged
 	if v.replaces != nil {
+		next := v.nextGate
 		v.delete()
 		v = v.replaces
 		v.replacement, v.current().gate = nil, v.gate
+		if next != nil {
+			v.gate = *next
+		}
 	}
 	v.files = append(v.files, &file{number: len(v.files) + 1, film: film})
 	v.dropFiles(keptFiles)

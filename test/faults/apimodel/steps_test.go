@@ -159,7 +159,10 @@ func filter[T any](from []T, keep func(T) bool) []T {
 func (w *world) caller(need scopes) *grant {
 	others := w.all(studioSession, apiKey)
 	able := filter(others, func(g *grant) bool { return g.may(need) })
+	limited := filter(others, func(g *grant) bool { return g.kind == apiKey && !g.ended && g.scopes.has(need) && !g.may(need) })
 	switch {
+	case len(limited) > 0 && w.chance(6):
+		return pick(w, limited)
 	case len(others) > 0 && w.chance(12):
 		return pick(w, others)
 	case len(able) == 0 || w.chance(8):

@@ -14,7 +14,7 @@ func (g *grant) isSpentLink() bool {
 // judgeUpload is judge for a tus request.
 func judgeUpload(by *grant, success int) *verdict {
 	if by.kind == uploadLink {
-		return judge(by, 0, success)
+		return (&verdict{success: success}).refuse(by.ended, http.StatusUnauthorized)
 	}
 	return judge(by, videosWrite, success)
 }

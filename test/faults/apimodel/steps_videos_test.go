@@ -160,28 +160,28 @@ func (w *world) setGate() *step {
 	by, g := w.caller(videosWrite), pick(w, filter(gates, func(g gate) bool { return len(g) != len(v.gate) }))
 	want := judgeVideo(by, v, http.StatusOK)
 	if want.ok() {
-		v.gate = g
+		v.setGate(g)
 	}
 	return change(by, v, want, "PUT", "/gate", g, fmt.Sprintf("sets the gate of %s to %v", v.name, g))
 }
 
 func (w *world) watch() *step {
 	v := w.target((*video).playable)
+	if replaced := filter(w.liveVideos(), (*video).admitsOutsiders); len(replaced) > 0 && w.chance(50) {
+		v = pick(w, replaced)
+	}
 	if v == nil || v.playable() && len(filter(w.sessions, func(s *session) bool { return s.file == v.current() && !s.interrupted })) >= maxSessions {
 		return nil
 	}
-	outsider := func(viewer string) bool {
-		return v.gate.admits(viewer) && slices.ContainsFunc(v.earlierFiles(), func(f *file) bool { return !f.gate.admits(viewer) })
-	}
 	s := &session{name: w.name("session"), viewer: prefer(w, viewers, v.gate.admits), video: v}
-	if slices.ContainsFunc(viewers, outsider) {
-		s.viewer = prefer(w, viewers, outsider)
+	if v.admitsOutsiders() {
+		s.viewer = prefer(w, viewers, v.isOutsider)
 	}
 	want := (&verdict{success: http.StatusCreated}).refuse(!v.playable(), http.StatusNotFound).
 		refuse(!v.gate.admits(s.viewer) && s.viewer == anonymous, http.StatusUnauthorized).refuse(!v.gate.admits(s.viewer), http.StatusForbidden)
 	if want.ok() {
 		w.reachIf(len(v.earlierFiles()) > 0, newcomerAfterReplacement)
-		w.reachIf(outsider(s.viewer), newcomerOutsideOldGate)
+		w.reachIf(v.isOutsider(s.viewer), newcomerOutsideOldGate)
 		s.file = v.current()
 		w.sessions = append(w.sessions, s)
 	}
