@@ -3,6 +3,7 @@ package payments
 import (
 	"context"
 	"errors"
+	"fmt"
 	"maps"
 	"net/http"
 	"slices"
@@ -13,6 +14,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/node/demo/fakestripe"
+	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
@@ -128,6 +130,14 @@ func TestCardsMoneyAndAccessMoveTogether(t *testing.T) {
 	w.awaitPasses(disputed.address, 1)
 }
 
+// publishLesson gives members something to watch. Those who pay for a video that never appears are refunded instead.
+func (w *cardWorld) publishLesson() {
+	w.t.Helper()
+	gate := fmt.Appendf(nil, `{"erc5643":{"chain":%d,"contract":"%s"}}`, harness.ChainID, w.pass)
+	_, err := w.cluster.Publish(w.t.Context(), harness.TinyFilm(w.t), "Lesson", gate)
+	w.must(err)
+}
+
 // setVideos deletes all videos of the site, or schedules one, and waits until Stripe knows.
 func (w *cardWorld) setVideos(hasAny bool, member purchase) {
 	w.t.Helper()
@@ -147,6 +157,7 @@ func (w *cardWorld) setVideos(hasAny bool, member purchase) {
 func TestCardsAMemberIsNotChargedForADeletedVideo(t *testing.T) {
 	w := newCardWorld(t, time.Second)
 	box := w.addMail()
+	w.publishLesson()
 	member := w.bought(w.sell("--price", "9 EUR", "--every", "month"))
 	pass := w.awaitCardOrder(member, "fulfilled").pass()
 

@@ -69,6 +69,7 @@ func (w *cardWorld) useEveryCall() {
 
 // useEveryRemedy has a member suspended, resumed with a new period, and refunded in part for a change of plan.
 func (w *cardWorld) useEveryRemedy(monthly string) {
+	w.publishLesson()
 	member := w.bought(monthly)
 	w.setVideos(false, member)
 	w.skip(32 * day)
