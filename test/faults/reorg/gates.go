@@ -30,7 +30,7 @@ func (w *world) makeGates() error {
 	}
 	units := fmt.Sprintf(`{"chain":%d,"contract":"%s","token_id":"5","min":2}`, w.id(), evm.Checksum(model.Address(w.tickets)))
 	amount := fmt.Sprintf(`{"chain":%d,"contract":"%s","min":"1000"}`, w.id(), evm.Checksum(model.Address(w.coin)))
-	held := balance(pass, "balanceOf(address)", 1)
+	held := ownsAny(1)
 	ticket := balance(tickets, "balanceOf(address,uint256)", 2, id(5))
 	rich := balance(coin, "balanceOf(address)", 1000)
 	standing, rights := `,"delegates":true}`, fmt.Sprintf(`,"delegates":{"rights":"0x%x"}}`, limited())
@@ -49,7 +49,7 @@ func (w *world) makeGates() error {
 		{"token 1, two confirmations", `{"erc721":` + token(`,"token_ids":["1"]`) + `}`, 2, owns(1)},
 		{"two of three tokens", `{"erc721":` + token(`,"token_ids":["1","2","3"],"min":2`) + `}`, 0, ownsSome(2, 1, 2, 3)},
 		{"any token", `{"erc721":` + token(``) + `}`, 0, held},
-		{"three tokens, one confirmation", `{"erc721":` + token(`,"min":3`) + `}`, 1, balance(pass, "balanceOf(address)", 3)},
+		{"three tokens, one confirmation", `{"erc721":` + token(`,"min":3`) + `}`, 1, ownsAny(3)},
 		{"user of token 1 or 2", `{"erc4907_user":` + token(`,"token_ids":["1","2"]`) + `}`, 0, uses(1, 2)},
 		{"user of any token", `{"erc4907_user":` + token(``) + `}`, 0, uses(1, 2, 3, 4, 5, 6, 7, 8)},
 		{"subscription to token 4 or 5", `{"erc5643":` + token(`,"token_ids":["4","5"]`) + `}`, 0, subscribed(4, 5)},
@@ -59,7 +59,7 @@ func (w *world) makeGates() error {
 		{"a token and an amount", `{"all":[{"erc721":` + token(``) + `},{"erc20":` + amount + `}]}`, 0, both(held, rich)},
 		{"token 1, or a delegation", `{"erc721":` + token(`,"token_ids":["1"]`) + standing, 0, delegated(owns(1), pass, [32]byte{}, toToken, tokensOf(1, 1))},
 		{"two tokens, or a delegation, one confirmation", `{"erc721":` + token(`,"min":2`) + standing, 1,
-			delegated(balance(pass, "balanceOf(address)", 2), pass, [32]byte{}, toToken, tokensOf(2))},
+			delegated(ownsAny(2), pass, [32]byte{}, toToken, tokensOf(2))},
 		{"user of token 1 or 2, or a delegation with these rights", `{"erc4907_user":` + token(`,"token_ids":["1","2"]`) + rights, 0,
 			delegated(uses(1, 2), pass, limited(), toToken, func(s *share) rule { return uses(s.among([]int64{1, 2})...) })},
 		{"two units, or a delegation", `{"erc1155":` + units + standing, 0, delegated(ticket, tickets, [32]byte{}, toUnits, some(2, ticket))},

@@ -69,12 +69,25 @@ func id(n int64) []byte { return big.NewInt(n).Bytes() }
 // rule is the meaning of a gate: the required state of the chain for a wallet.
 type rule func(ctx context.Context, t *truth, w common.Address) (bool, error)
 
+// isValid reports whether a pass has no expiry, or has not reached it.
+func (t *truth) isValid(ctx context.Context, n int64) (bool, error) {
+	until, err := t.count(ctx, t.w.pass, "expiresAt(uint256)", id(n))
+	return until.Sign() == 0 || until.Uint64() > t.time, err
+}
+
+// owns reports whether the wallet holds a pass that is valid.
 func owns(n int64) rule {
 	return func(ctx context.Context, t *truth, w common.Address) (bool, error) {
 		owner, err := t.word(ctx, t.w.pass, "ownerOf(uint256)", id(n))
-		return isWallet(owner, w), err
+		if err != nil || !isWallet(owner, w) {
+			return false, err
+		}
+		return t.isValid(ctx, n)
 	}
 }
+
+// ownsAny is ownsSome for all passes.
+func ownsAny(least int) rule { return ownsSome(least, 1, 2, 3, 4, 5, 6, 7, 8) }
 
 func ownsSome(least int, ids ...int64) rule {
 	return func(ctx context.Context, t *truth, w common.Address) (bool, error) {
@@ -99,7 +112,7 @@ func balance(of func(*world) common.Address, signature string, least int64, more
 	}
 }
 
-// uses reports whether the wallet is the ERC-4907 user of one of the tokens and the rental has not
+// uses reports whether the wallet is the ERC-4907 user of a valid pass, and the rental has not
 // ended.
 func uses(ids ...int64) rule {
 	return func(ctx context.Context, t *truth, w common.Address) (bool, error) {
@@ -112,7 +125,11 @@ func uses(ids ...int64) rule {
 			if err != nil {
 				return false, err
 			}
-			if isWallet(user, w) && until.Cmp(new(big.Int).SetUint64(t.time)) > 0 {
+			isValid, err := t.isValid(ctx, n)
+			if err != nil {
+				return false, err
+			}
+			if isValid && isWallet(user, w) && until.Cmp(new(big.Int).SetUint64(t.time)) > 0 {
 				return true, nil
 			}
 		}
