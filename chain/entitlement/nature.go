@@ -1,6 +1,8 @@
 package entitlement
 
 import (
+	"cmp"
+	"context"
 	"math/big"
 	"slices"
 	"time"
@@ -8,6 +10,7 @@ import (
 	lru "github.com/hashicorp/golang-lru/v2"
 
 	"github.com/streamgate/streamgate/chain/rpc"
+	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )
 
@@ -74,6 +77,32 @@ func (s *factView) natureOf(chain model.ChainID, contract model.Address) nature 
 		s.readWord(chain, contract, call)
 	}
 	return natureFrom(func(call string) rpc.Result { return s.readWord(chain, contract, call) }, contract)
+}
+
+// TokensExpire reports whether a collection's tokens can end without an event. It fails with Stale if the chain cannot
+// be read.
+func (d *Decider) TokensExpire(ctx context.Context, chain model.ChainID, contract model.Address) (bool, error) {
+	const op = "chain/entitlement.TokensExpire"
+	w, err := d.watcher(chain)
+	if err != nil {
+		return false, fault.Wrap(op, err)
+	}
+
+	probes := probesOf(contract)
+	var calls []rpc.Call
+	for _, data := range probes {
+		calls = append(calls, rpc.Call{Block: w.View().Head.Hash, To: contract, Data: []byte(data)})
+	}
+	results, err := w.ReadApart(ctx, calls)
+	for _, r := range results {
+		err = cmp.Or(err, r.Err)
+	}
+	if err != nil {
+		return false, fault.As(op, fault.Stale, err)
+	}
+
+	n := natureFrom(func(call string) rpc.Result { return firstWord(results[slices.Index(probes, call)]) }, contract)
+	return n == subscriptions || n == lock, nil
 }
 
 // ownerCall encodes the question who has a token.

@@ -18,12 +18,17 @@ const (
 	decideAtOnce = 1_000
 )
 
-// Decide decides for up to 1,000 wallets by reading the chain at these blocks.
-type Decide func(ctx context.Context, g model.Gate, wallets []model.Wallet, at []model.BlockRef) ([]model.Verdict, error)
+// Decider reads from the chain what events do not show.
+type Decider interface {
+	// DecideMany decides for up to 1,000 wallets at these blocks.
+	DecideMany(ctx context.Context, g model.Gate, wallets []model.Wallet, at []model.BlockRef) ([]model.Verdict, error)
+	// TokensExpire reports whether a collection's tokens can end without an event.
+	TokensExpire(ctx context.Context, chain model.ChainID, contract model.Address) (bool, error)
+}
 
 // DecideWith sets how Count decides about wallets for which events do not suffice. Call it before the first
 // Count.
-func (s *Set) DecideWith(d Decide) { s.decide = d }
+func (s *Set) DecideWith(d Decider) { s.decider = d }
 
 // Count counts the wallets that a gate admits at the newest indexed blocks. It considers holders and
 // renters of the required tokens, and wallets on the gate's allow lists, but not mere delegates.
@@ -48,11 +53,30 @@ func (s *Set) Count(ctx context.Context, raw json.RawMessage) (model.GateCount, 
 		return out, fault.Wrap(op, err)
 	}
 	out.Blocks = refs
-	c := counter{ctx: ctx, gate: g, views: views}
+
+	expiring, err := s.expiringOf(ctx, g)
+	if err != nil {
+		return out, fault.Wrap(op, err)
+	}
+
+	c := counter{ctx: ctx, gate: g, views: views, expiring: expiring}
 	if err := readViews(views, g.Chains(), func() error { return c.read(g.Rule, "") }); err != nil {
 		return out, fault.Wrap(op, err)
 	}
 	s.sum(ctx, g, &c, &out)
+	return out, nil
+}
+
+// expiringOf returns the collections of a gate whose tokens can expire.
+func (s *Set) expiringOf(ctx context.Context, g model.Gate) (map[model.TokenRef]bool, error) {
+	out := map[model.TokenRef]bool{}
+	for _, ref := range g.Rule.Contracts() {
+		expires, err := s.decider.TokensExpire(ctx, ref.Chain, ref.Contract)
+		if err != nil {
+			return nil, err
+		}
+		out[model.TokenRef{Chain: ref.Chain, Contract: ref.Contract}] = expires
+	}
 	return out, nil
 }
 
@@ -90,7 +114,7 @@ func (s *Set) sum(ctx context.Context, g model.Gate, c *counter, out *model.Gate
 	case c.cut:
 		out.Reason = fmt.Sprintf("at least: only the first %d holders of a contract are counted", maxCounted)
 	case !exact:
-		out.Reason = fmt.Sprintf("at least: %d more wallets were not read from the chain", len(most)-len(sure)-decided)
+		out.Reason = fmt.Sprintf("at least: up to %d more wallets qualify, but not all were read from the chain", len(most)-len(sure)-decided)
 	}
 	for _, l := range c.leaves {
 		n := len(intersect(l.now, l.then))
@@ -107,15 +131,9 @@ func (s *Set) sum(ctx context.Context, g model.Gate, c *counter, out *model.Gate
 // decideSome counts which of the wallets the gate admits, by reading the chain. exact is false if they are too
 // many, the chain cannot be read, or time runs out.
 func (s *Set) decideSome(ctx context.Context, g model.Gate, wallets []model.Wallet, at []model.BlockRef) (admitted int, exact bool) {
-	if len(wallets) == 0 {
-		return 0, true
-	}
-	if s.decide == nil || len(wallets) > maxDecided {
-		return 0, false
-	}
-	for some := range slices.Chunk(wallets, decideAtOnce) {
+	for some := range slices.Chunk(wallets[:min(len(wallets), maxDecided)], decideAtOnce) {
 		begun := time.Now()
-		verdicts, err := s.decide(ctx, g, some, at)
+		verdicts, err := s.decider.DecideMany(ctx, g, some, at)
 		if err != nil {
 			return admitted, false
 		}
@@ -128,7 +146,7 @@ func (s *Set) decideSome(ctx context.Context, g model.Gate, wallets []model.Wall
 			return admitted, false // the next ones would take too long
 		}
 	}
-	return admitted, true
+	return admitted, len(wallets) <= maxDecided
 }
 
 func blocksOn(all []model.BlockRef, chains []model.ChainID) []model.BlockRef {

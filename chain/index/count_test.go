@@ -25,7 +25,7 @@ func (r *harness) counters() (*index.Set, *entitlement.Decider) {
 		r.w.t.Fatal(err)
 	}
 	s := index.NewSet(parseGate, r.index)
-	s.DecideWith(d.DecideMany)
+	s.DecideWith(d)
 	return s, d
 }
 
@@ -59,6 +59,7 @@ func TestCountEqualsTheDecisionsAboutAllWallets(t *testing.T) {
 	}
 	w.send(0, &w.pass, pass.PackSetUser(big.NewInt(0), w.wallet(3), uint64(time.Now().Add(time.Hour).Unix())))
 	w.send(0, &w.pass, pass.PackMintUntil(w.wallet(3), big.NewInt(9), uint64(time.Now().Add(time.Hour).Unix())))
+	w.send(0, &w.pass, pass.PackMintUntil(common.Address{9}, big.NewInt(10), 1)) // expired
 	w.commit()
 	w.send(1, &w.pass, pass.PackTransferFrom(w.wallet(1), w.wallet(2), big.NewInt(1))) // not confirmed yet, but gone
 	w.send(0, &w.coin, coin.PackMint(w.wallet(3), big.NewInt(100)))
@@ -81,6 +82,8 @@ func TestCountEqualsTheDecisionsAboutAllWallets(t *testing.T) {
 		any721:                             3,
 		rule("erc721", w.pass, `,"min":2`): 1,
 		rule("erc721", w.pass, `,"token_ids":["0","1","7"]`):                2,
+		rule("erc721", w.pass, `,"token_ids":["0","10"]`):                   1,
+		rule("erc721", w.pass, `,"admit_expired":true`):                     4,
 		rule("erc721", w.flock, ""):                                         7,
 		rule("erc721", w.flock, `,"min":8`):                                 1,
 		rich:                                                                3,

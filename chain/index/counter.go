@@ -28,6 +28,13 @@ type leaf struct {
 	timed    bool // the right ends without an event, so that all wallets are doubtful
 }
 
+// doubtAll leaves all holders to the chain, because their tokens can expire.
+func (l *leaf) doubtAll() {
+	l.timed = true
+	l.doubtful = union(l.doubtful, l.now)
+	l.now, l.then = nil, nil
+}
+
 // counter collects the wallets of a gate's rules.
 type counter struct {
 	ctx    context.Context
@@ -36,6 +43,8 @@ type counter struct {
 	leaves []leaf // in the order of the rules
 	cut    bool   // some rule has too many wallets
 	all    []model.Wallet
+
+	expiring map[model.TokenRef]bool // the collections whose tokens can expire
 }
 
 // read collects the wallets of each rule.
@@ -60,6 +69,9 @@ func (c *counter) read(r model.Rule, at string) error {
 	case r.ERC721 != nil:
 		l.pointer += "/erc721"
 		err = c.readERC721(r.ERC721, &l)
+		if c.expiring[model.TokenRef{Chain: r.ERC721.Chain, Contract: r.ERC721.Contract}] && !r.ERC721.AdmitExpired {
+			l.doubtAll()
+		}
 	case r.ERC1155 != nil:
 		l.pointer += "/erc1155"
 		id, bad := uint256.FromDecimal(r.ERC1155.TokenID)
@@ -82,9 +94,8 @@ func (c *counter) read(r model.Rule, at string) error {
 		err = c.readUsers(r.User, &l)
 	case r.Subscription != nil:
 		l.pointer += "/erc5643"
-		l.timed = true
 		err = c.readHolders(r.Subscription.Chain, r.Subscription.Contract, events.ERC721, uint256.NewInt(1), &l, wholeContract)
-		l.doubtful, l.now, l.then = l.now, nil, nil
+		l.doubtAll()
 	}
 	c.leaves = append(c.leaves, l)
 	return err

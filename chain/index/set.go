@@ -14,7 +14,7 @@ type Set struct {
 	byChain   map[model.ChainID]*Index
 	estimator *Estimator
 	parse     func(json.RawMessage) (model.Gate, error)
-	decide    Decide // nil: Count relies on the index alone
+	decider   Decider // nil: Count relies on the index alone
 }
 
 // NewSet makes a Set of indexes, one for each chain. Parse parses gates.

@@ -43,7 +43,7 @@ func Build(_ context.Context, b *node.Base) (node.Parts, error) {
 	if err != nil {
 		return parts, err
 	}
-	indexes.DecideWith(reader.DecideMany)
+	indexes.DecideWith(reader)
 	queries := holders.NewService(b.Kit, indexes, b.Log)
 	queries.Named.Origins, queries.Named.Set = b.Members, map[model.ChainID]func(map[model.Address]bool){}
 	queries.Wake = map[model.ChainID]func(){}

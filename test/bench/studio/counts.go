@@ -127,7 +127,7 @@ func (c *collection) follow(ctx context.Context) error {
 		return err
 	}
 	c.indexes = index.NewSet(parse, x)
-	c.indexes.DecideWith(c.decider.DecideMany)
+	c.indexes.DecideWith(c.decider)
 	running, cancel := context.WithCancel(ctx)
 	var wg sync.WaitGroup
 	wg.Go(func() { _ = x.Run(running) })
