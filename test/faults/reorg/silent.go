@@ -142,14 +142,6 @@ func (w *world) overdue(k viewer) time.Duration {
 	return time.Since(since)
 }
 
-// slack is how much longer than recheck a silent end may stay undetected. Without rechecks there is no late answer to wait for.
-func (w *world) slack() time.Duration {
-	if w.o.deaf {
-		return 0
-	}
-	return lateness()
-}
-
 // lateness is how late the answer to a recheck may be. It depends on the machine, so only timed runs judge it.
 func lateness() time.Duration {
 	if tier.Timed() {
@@ -166,12 +158,12 @@ func (w *world) judgeSilent(k viewer, want bool) error {
 		return nil
 	case !got.Allowed && got.Block().Hash != w.head.Hash:
 		return nil // the right has returned and is requested again soon
-	case got.Allowed && w.overdue(k) <= recheck+w.slack():
-		return nil
+	case got.Allowed && !w.o.deaf && w.overdue(k) <= recheck+lateness():
+		return nil // a recheck may still find it
 	}
 	w.wrong++
 	return fmt.Errorf("wallet %d under %q at block %d %v: the chain says %v, we say %v, decided at block %d %v; it must be found within %v (%v on a busy machine)", k.wallet,
-		w.gates[k.gate].name, w.head.Number, w.head.Hash, want, got.Allowed, got.Block().Number, got.Block().Hash, recheck, recheck+w.slack())
+		w.gates[k.gate].name, w.head.Number, w.head.Hash, want, got.Allowed, got.Block().Number, got.Block().Hash, recheck, recheck+lateness())
 }
 
 // settle waits until all silent ends have been found.
