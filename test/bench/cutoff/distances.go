@@ -19,7 +19,6 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/streamgate/streamgate/internal/model"
-	gates "github.com/streamgate/streamgate/internal/model/gate"
 	"github.com/streamgate/streamgate/test/bench/stats"
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/fleet"
@@ -181,7 +180,8 @@ func (f *farFleet) measureCases(ctx context.Context, sales int) (rows []distance
 func (f *farFleet) measureCase(ctx context.Context, name string, gate json.RawMessage, token tradable, sales int,
 ) (rows []distanceRow, err error) {
 	f.setDistance(distance{})
-	if err := f.SetGate(ctx, f.Video, gates.WithDefaultSeats(gate)); err != nil {
+	seated := fmt.Appendf(nil, `{"seats_per_token":%d,%s`, len(f.Edges())*len(protocols()), gate[1:]) // one for each probe
+	if err := f.SetGate(ctx, f.Video, seated); err != nil {
 		return nil, err
 	}
 	probes, err := f.openProbes(ctx)
