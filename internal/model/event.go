@@ -2,6 +2,7 @@ package model
 
 import (
 	"encoding/json"
+	"strings"
 	"time"
 )
 
@@ -59,6 +60,11 @@ var EventTypes = []EventType{
 	LiveStarted, LiveInterrupted, LiveEnded, PassClaimed, PassMoved, PassTakenBack, PassKept, PassFailed,
 	OrderPaid, OrderRenewed, OrderRefunded, OrderDisputed, OrderUnfulfilled,
 	OrderCancelled, OrderWithdrawn, OrderResumed, CheckFailing, CheckRecovered,
+}
+
+// IsAboutSale reports whether the type is order.* or pass.*.
+func (t EventType) IsAboutSale() bool {
+	return strings.HasPrefix(string(t), "order.") || strings.HasPrefix(string(t), "pass.")
 }
 
 // MaxEvents is the largest number of events in one request of an edge.

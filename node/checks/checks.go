@@ -1,5 +1,5 @@
 // Package checks decides whether a site works. It probes no provider: each rule reads what the watchers, the payer,
-// the cards, the outbox, the backups, the nodes and single sign-on have last done.
+// the cards, the outbox, the backups, the webhooks, the nodes and single sign-on have last done.
 // origin/events/alert publishes the results.
 //
 // One cause fails one check. The others that it affects show a warning, so owners get one email for it.
@@ -22,6 +22,7 @@ import (
 	"github.com/streamgate/streamgate/origin/account/oidc"
 	"github.com/streamgate/streamgate/origin/api"
 	"github.com/streamgate/streamgate/origin/events/alert"
+	"github.com/streamgate/streamgate/origin/events/webhook"
 	"github.com/streamgate/streamgate/origin/shop/cards"
 	"github.com/streamgate/streamgate/origin/shop/mail"
 	"github.com/streamgate/streamgate/origin/transfer/backup"
@@ -63,6 +64,7 @@ type Site struct {
 	Backups     *backup.Service
 	Accounts    *account.Accounts
 	SSO         *oidc.Provider
+	Webhooks    *webhook.Hooks
 	Restored    health.Check // warns of a passive copy, or of a second one
 
 	startedAt time.Time
@@ -91,6 +93,7 @@ type facts struct {
 	cards    *cards.Health
 	mail     *mail.Health
 	backups  *backup.Health
+	webhooks []webhook.Health
 
 	unsold []model.OfferPlan // prices by card that lack videos
 }
@@ -126,6 +129,9 @@ func (s *Site) Look(ctx context.Context) []alert.Finding {
 	}
 	if s.Backups.IsOn() {
 		f.backups = new(s.Backups.Health())
+	}
+	if s.Webhooks != nil {
+		f.webhooks = s.Webhooks.Health()
 	}
 	return f.withCopies(f.judge())
 }
@@ -208,7 +214,7 @@ func (f facts) judge() []alert.Finding {
 	chain, account, videos, nodes := f.checkChain(), f.checkAccount(), f.checkVideos(), f.checkNodes()
 	salesDependOn := []alert.Finding{chain, account, videos, nodes}
 	always := []alert.Finding{chain, account, f.checkCards(salesDependOn), f.checkMail(), f.checkBackups(), videos, nodes}
-	return append(always, f.checkSSO()...)
+	return slices.Concat(always, f.checkWebhooks(), f.checkSSO())
 }
 
 // pauses returns the chains whose passes must not be sold, with the reason that the team reads.

@@ -29,6 +29,7 @@ func (r *role) buildChecks() (err error) {
 	site.Mail = r.outbox
 	site.Accounts = r.accounts
 	site.SSO = r.sso
+	site.Webhooks = r.stream.webhooks
 	site.Settings = r.settings.Effective
 
 	site.Library.Catalog, site.Library.Content = r.catalog, r.store

@@ -41,7 +41,10 @@ func (r *role) openEvents(master []byte) error {
 	s.db = db
 	s.statistics = statistics.New(db, r.catalog, nil)
 	title := func(_ context.Context, id model.VideoID) (string, error) { return r.catalog.Title(id) }
-	if s.events, err = event.Open(event.Config{DB: db, Title: title, Counts: s.statistics, Log: r.Log}); err != nil {
+	s.events, err = event.Open(event.Config{DB: db, Title: title, Counts: s.statistics, Log: r.Log,
+		IsUnsent: func(e model.Event) bool { return s.webhooks.IsUnsent(e) },
+		Expiring: func(all []model.Event) { s.webhooks.NoteExpiring(all) }})
+	if err != nil {
 		return err
 	}
 	s.activity = activity.New(s.events, nil, r.Log)

@@ -19,7 +19,8 @@ const (
 	Backups       Name = "backups"
 	Videos        Name = "videos"
 	Nodes         Name = "nodes"
-	SSO           Name = "sso" // only on sites that use single sign-on
+	Webhooks      Name = "webhooks" // only on sites that have one
+	SSO           Name = "sso"      // only on sites that use single sign-on
 	Alerts        Name = "alerts"
 )
 

@@ -325,3 +325,12 @@ func TestCallersCannotCauseMuchWork(t *testing.T) {
 		}
 	})
 }
+
+func TestIncidentEndsWhenItsCheckIsNoLongerListed(t *testing.T) {
+	simulate(t, func(s *site) {
+		s.stay(check.Failing, time.Minute)
+		s.change(func() { s.finding = alert.Finding{Check: check.Check{Name: check.Chain, State: check.OK}} })
+		time.Sleep(time.Minute)
+		s.want("check.failing check.recovered", owner+failed, owner+" [Films] Turned off: backups are failing")
+	})
+}

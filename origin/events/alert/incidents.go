@@ -86,6 +86,17 @@ func (m *Monitor) follow(f Finding, now time.Time) check.Check {
 	return f.Check
 }
 
+// followAbsent closes the incidents of checks that are no longer listed, as after the last webhook is deleted. It needs m.mu.
+func (m *Monitor) followAbsent(listed []check.Check, now time.Time) {
+	const summary = "it is no longer in use"
+	for _, i := range m.state.Incidents {
+		name := i.Failure.Name
+		if !slices.ContainsFunc(listed, func(c check.Check) bool { return c.Name == name }) {
+			m.follow(Finding{Check: check.Check{Name: name, State: check.Off, Summary: summary, Detail: summary}}, now)
+		}
+	}
+}
+
 func (m *Monitor) openIncident(name check.Name) *incident {
 	for _, i := range m.state.Incidents {
 		if i.Failure.Name == name && i.Outcome == nil {

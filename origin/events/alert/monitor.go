@@ -181,6 +181,7 @@ func (m *Monitor) look(ctx context.Context) {
 		f.Detail, f.Remedy = clip(f.Detail), clip(f.Remedy)
 		all = append(all, m.follow(f, now))
 	}
+	m.followAbsent(all, now)
 
 	m.logOnce(m.announce(ctx))
 	m.report = check.Report{Checks: append(all, m.checkRecipients()), CheckedAt: now.UTC().Truncate(time.Second)}

@@ -21,6 +21,10 @@ const (
 	defaultKeep = 30 * 24 * time.Hour
 	// defaultMaxBytes limits the stream on disk: about 1,700,000 events.
 	defaultMaxBytes = 2 << 30
+	// KeepUnsent is how long an event about a sale waits for a webhook.
+	KeepUnsent = 365 * 24 * time.Hour
+	// defaultMaxUnsent limits those events to some 100 MB.
+	defaultMaxUnsent = 100_000
 )
 
 // Config configures a Stream. DB is required.
@@ -33,6 +37,12 @@ type Config struct {
 	MaxBytes int64            // 0 for 2 GiB
 	Now      func() time.Time // nil for time.Now
 	Log      *zap.Logger
+
+	// IsUnsent reports whether a webhook still waits for an event, and Expiring gets the events that Trim is about to
+	// delete. Both are nil without webhooks.
+	IsUnsent  func(model.Event) bool
+	Expiring  func([]model.Event)
+	MaxUnsent int // 0 for 100,000
 }
 
 // Counts keeps statistics; *statistics.Store implements it.
@@ -93,6 +103,13 @@ func Open(cfg Config) (*Stream, error) {
 	}
 	if cfg.MaxBytes == 0 {
 		cfg.MaxBytes = defaultMaxBytes
+	}
+	if cfg.MaxUnsent == 0 {
+		cfg.MaxUnsent = defaultMaxUnsent
+	}
+	if cfg.IsUnsent == nil {
+		cfg.IsUnsent = func(model.Event) bool { return false }
+		cfg.Expiring = func([]model.Event) {}
 	}
 	if cfg.Now == nil {
 		cfg.Now = time.Now

@@ -35,39 +35,91 @@ func (s *Stream) Run(ctx context.Context) error {
 	}
 }
 
-// Trim deletes the events that are older than Config.Keep, and the oldest ones above Config.MaxBytes.
+// Trim deletes the events that are older than Config.Keep, and the oldest ones above Config.MaxBytes. Unsent events about
+// sales count towards neither: they stay for KeepUnsent, up to Config.MaxUnsent of them.
 func (s *Stream) Trim(ctx context.Context) error {
-	for ctx.Err() == nil {
-		n, err := s.trim()
-		if err == nil && n < trimBatch {
-			err = s.expireCertificates()
+	const op = "origin/events/event.Trim"
+	var t trimming
+	for !t.isDone {
+		if ctx.Err() != nil {
+			return nil
 		}
-		if err != nil || n < trimBatch {
-			return fault.Wrap("origin/events/event.Trim", err)
+		if err := s.trim(&t); err != nil {
+			return fault.Wrap(op, err)
 		}
 	}
-	return nil
+	return fault.Wrap(op, s.expireCertificates())
 }
 
-// trim deletes up to trimBatch events.
-func (s *Stream) trim() (deleted int, err error) {
+// trimming is how far a call of Trim has come.
+type trimming struct {
+	next        uint64   // the first event that it has not examined
+	spared      []uint64 // oldest first
+	sparedBytes int64
+	isDone      bool
+}
+
+// trim examines up to trimBatch events.
+func (s *Stream) trim(t *trimming) error {
 	s.writing.Lock()
 	defer s.writing.Unlock()
-	oldest, bytes := firstSince(s.cfg.Now().Add(-s.cfg.Keep)), s.size.Bytes
+
+	now := s.cfg.Now()
+	oldest, oldestUnsent := firstSince(now.Add(-s.cfg.Keep)), firstSince(now.Add(-KeepUnsent))
+	bytes := s.size.Bytes - t.sparedBytes
 	var numbers []uint64
-	err = s.events.Scan(nil, nil, func(key, value []byte) (bool, error) {
+	examined := 0
+	err := s.events.Scan(nil, numberKey(t.next), func(key, value []byte) (bool, error) {
 		n := binary.BigEndian.Uint64(key)
-		if n >= oldest && bytes <= s.cfg.MaxBytes || len(numbers) == trimBatch {
+		if (n >= oldest && bytes <= s.cfg.MaxBytes) || examined == trimBatch {
 			return false, nil
 		}
-		numbers = append(numbers, n)
+		examined++
+		t.next = n + 1
 		bytes -= rowBytes(value)
-		return true, nil
+
+		e, err := s.decode(n, value)
+		if n >= oldestUnsent && e.Type.IsAboutSale() && s.cfg.IsUnsent(e) {
+			t.spared = append(t.spared, n)
+			t.sparedBytes += rowBytes(value)
+		} else {
+			numbers = append(numbers, n)
+		}
+		return true, err
 	})
 	if err != nil {
-		return 0, err
+		return err
 	}
-	return s.delete(numbers)
+	t.isDone = examined < trimBatch
+
+	excess := max(0, len(t.spared)-s.cfg.MaxUnsent)
+	numbers = append(numbers, t.spared[:excess]...)
+	t.spared = t.spared[excess:]
+
+	if err := s.announce(numbers); err != nil {
+		return err
+	}
+	_, err = s.delete(numbers)
+	return err
+}
+
+// announce calls Config.Expiring. It comes before the deletion, so that a crash hides no loss.
+func (s *Stream) announce(numbers []uint64) error {
+	raws, err := s.read(numbers)
+	if err != nil {
+		return err
+	}
+
+	var events []model.Event
+	for n, raw := range raws {
+		e, err := s.decode(n, raw)
+		if err != nil {
+			return err
+		}
+		events = append(events, e)
+	}
+	s.cfg.Expiring(events)
+	return nil
 }
 
 // delete deletes events in one transaction, and returns how many. The caller holds s.writing.

@@ -174,6 +174,9 @@ func (h *Hooks) putDelivery(t *kv.Txn, webhook string, d Delivery) error {
 	if d.State == Delivered {
 		keep = keepDelivered
 	}
+	if d.State == Retrying && d.Type.IsAboutSale() { // the cursor has passed it, so only this row remembers it
+		keep = event.KeepUnsent
+	}
 	return t.PutTTL(h.deliveries, key, raw, keep)
 }
 

@@ -294,6 +294,9 @@ func (h *Hooks) Change(id string, c Change) (Webhook, error) {
 	if next.URL != old.URL || next.Enabled && !old.Enabled {
 		s.at.Failures, s.at.PausedUntil, s.at.DownSince, s.at.UpSince = 0, time.Time{}, time.Time{}, h.cfg.Now()
 	}
+	if c.Enabled != nil && *c.Enabled {
+		s.at.Lost = Loss{}
+	}
 	if err := s.save(); err != nil {
 		s.record, s.at = old, at
 		return Webhook{}, err

@@ -47,6 +47,7 @@ type position struct {
 	PausedUntil time.Time `json:"paused_until,omitzero"`
 	DownSince   time.Time `json:"down_since,omitzero"`
 	UpSince     time.Time `json:"up_since,omitzero"` // what failed before is sent again at once
+	Lost        Loss      `json:"lost,omitzero"`
 }
 
 // sender sends the events of one webhook.
@@ -266,6 +267,9 @@ func (s *sender) settle(after string, attempts []Delivery, results []result) err
 			s.retries[d.ID] = *d
 		} else {
 			delete(s.retries, d.ID)
+		}
+		if d.State == Failed && !r.missing { // a missing event was erased, or counted when it expired
+			s.noteLoss()
 		}
 		if !r.ok() {
 			failed, wait = failed+1, max(wait, r.retryAfter)

@@ -124,7 +124,9 @@ func newFixture(t *testing.T, networks []netip.Prefix) *fixture {
 	t.Cleanup(func() { _ = db.Close() })
 	h := &fixture{t: t, db: db}
 	title := func(context.Context, model.VideoID) (string, error) { return "t", nil }
-	if h.events, err = event.Open(event.Config{DB: db, Title: title, Now: h.clock}); err != nil {
+	h.events, err = event.Open(event.Config{DB: db, Title: title, Now: h.clock, MaxBytes: 100_000, MaxUnsent: 5,
+		IsUnsent: func(e model.Event) bool { return h.IsUnsent(e) }, Expiring: func(all []model.Event) { h.NoteExpiring(all) }})
+	if err != nil {
 		t.Fatal(err)
 	}
 	h.restart(networks)
@@ -179,7 +181,7 @@ func TestReceiverThatIsDownForADayLosesNothing(t *testing.T) {
 	h := newFixture(t, loopback)
 	r := newReceiver(t, h.clock)
 	h.add(r, model.AccessRevoked)
-	const each, day = 5 * time.Minute, 24 * time.Hour
+	const each = 5 * time.Minute
 	outage := 0
 	for at := time.Duration(0); at < day+2*time.Hour; at += each {
 		switch at {

@@ -5504,7 +5504,7 @@ export interface components {
         };
         /** @description The state of one thing that the site needs. */
         SiteCheck: {
-            /** @description chain, paying_account, cards, mail, backups, videos, nodes, sso or alerts. Later releases may add more. */
+            /** @description chain, paying_account, cards, mail, backups, videos, nodes, webhooks, sso or alerts. Later releases may add more. */
             name: string;
             /**
              * @description A warning needs attention or is untried; off is not set up.

@@ -161,7 +161,7 @@ func (x *SiteChecks) GetCheckedAt() *timestamppb.Timestamp {
 // The state of one thing that the site needs.
 type SiteCheck struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// chain, paying_account, cards, mail, backups, videos, nodes, sso or alerts. Later releases may add more.
+	// chain, paying_account, cards, mail, backups, videos, nodes, webhooks, sso or alerts. Later releases may add more.
 	Name string `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
 	// A warning needs attention or is untried; off is not set up.
 	State string `protobuf:"bytes,2,opt,name=state,proto3" json:"state,omitempty"`

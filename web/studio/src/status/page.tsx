@@ -32,6 +32,7 @@ function titleOf({ name }: Check): string {
     backups: t('Backups'),
     videos: t('Videos'),
     nodes: t('Servers'),
+    webhooks: t('Webhooks'),
     sso: t('Single sign-on'),
     alerts: t('Alerts'),
   };
