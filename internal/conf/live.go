@@ -20,7 +20,7 @@ type Live struct {
 	PublicHost string `yaml:"public_host" env:"PUBLIC_HOST"`
 }
 
-var defaultLive = Live{MaxBytes: 2_500_000, MaxLength: 6 * time.Hour, Reconnect: 5 * time.Minute, SmallRenditions: 2}
+var defaultLive = Live{MaxBytes: 2_500_000, MaxLength: 6 * time.Hour, Reconnect: 6 * time.Hour, SmallRenditions: 2}
 
 // Ingest returns the addresses for encoders, the encrypted one first.
 func (o Origin) Ingest() (servers []string) {

@@ -165,7 +165,6 @@ test('live.md: a show is rehearsed, goes live and ends', async (t) => {
   await guide.press(page, 'Save');
   const address = await encoderAddress(guide);
   await studio.press('Hide the key');
-  await guide.press(page, 'Rehearse first');
   await reads('Until you go live, only your team sees');
   startEncoder(t, address, '640x360');
   const preview = page.frameLocator('iframe').locator('video');

@@ -54,7 +54,7 @@ async function chooseQuality(watch, entry, height) {
   await watch.page.waitForFunction(([v, h]) => v.videoHeight === h, [await video.elementHandle(), height]);
 }
 
-const interrupted = (watch) => watch.page.getByText('The show is interrupted.');
+const interrupted = (watch) => watch.page.getByText('The show is paused.');
 
 test('a creator schedules, rehearses, pauses and ends a show in the studio, and schedules the next', async (t) => {
   const studio = new StudioPage(await browse(t), demo);
@@ -185,6 +185,19 @@ test('the next show of a series has its rule, and a show without a start time ca
   await page.getByText('This show has the key of your earlier show').waitFor();
   const next = json('video', 'show', page.url().split('/').pop());
   assert.deepEqual([next.series, next.gate.public, next.sites], [series.id, true, ['https://club.example']]);
+
+  await studio.press('Call off the show');
+  await check(page, 'studio-call-off');
+  await studio.press('Call it off');
+  await studio.heading('The show was called off').waitFor();
+  assert.equal(json('live', 'show', next.id).state, 'ended');
+
+  await page.goto(`${demo.studio}#/show`);
+  await page.getByLabel('Title').fill('Tuesday 3');
+  await studio.press('Create the show');
+  await studio.heading('Who may watch?').waitFor();
+  const [third] = (await studio.api('GET', '/v1/shows')).shows;
+  assert.deepEqual([third.title, third.rehearse, third.pause_limit_seconds], ['Tuesday 3', true, 6 * 3600]);
   assert.deepEqual(studio.faults, []);
 });
 

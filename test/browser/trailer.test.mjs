@@ -83,6 +83,9 @@ step('the recording of a show is trimmed in the playing video', async (t) => {
   await studio.press('Show the key');
   const [server, key] = await page.locator('.show .copy code').allInnerTexts();
   id = new URL(page.url()).hash.split('/')[2];
+  await studio.press('Go live now');
+  await studio.press('Yes, go live');
+  await page.getByText('The show starts as soon as your encoder sends.').waitFor();
   await startFFmpeg(t, `${server}/${key}`, ['-re', ...camera('640x360'), '-t', '20']).ended;
   await studio.press('End the show');
   await studio.press('End');

@@ -69,7 +69,7 @@ test('a show has its Live button, and tells of an interruption', inChromium, asy
   await browser.find('#live.on');
   await browser.screenshot('native-show');
   await stop();
-  await browser.find('#interrupted', 'The show is interrupted.');
+  await browser.find('#interrupted', 'The show is paused.');
   startEncoder(t, show.rtmp);
   await browser.find('#live.on');
   await plays(browser);

@@ -24,7 +24,8 @@ export function liveControls(
     button.hidden = !show.running;
     button.classList.toggle('on', show.following && !show.interrupted && !video.paused);
     say(button, show.following ? liveLabel() : t('Back to live'));
-    if (show.interrupted && show.following) say(notice, t('The show is interrupted. It continues by itself.'));
+    if (show.interrupted && show.following)
+      say(notice, t('The show is paused. When it resumes, it plays here by itself.'));
     else say(notice, ran && video.ended ? ending() : '');
   };
   for (const what of ['show', 'ended', 'play', 'pause', 'seeked']) video.addEventListener(what, draw, { signal });

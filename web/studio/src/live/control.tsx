@@ -3,6 +3,7 @@ import type { JSX } from 'preact';
 import { clock } from '../../../player/src/text/clock';
 import type { Activity } from '../activity/events';
 import { call } from '../api';
+import { ConfirmLossButton } from '../customers/loss';
 import { sentence } from '../errors';
 import { number, time } from '../format';
 import { t } from '../lang';
@@ -46,18 +47,38 @@ export function OpenShow(props: SectionProps): JSX.Element {
         ))}
         {may && show && <Encoder show={show} act={act} />}
         {may && show && <PauseLimit show={show} act={act} busy={busy} />}
-        {may && show && show.state !== 'waiting' && (
+        {may && show && (
           <div class="buttons">
-            <ConfirmButton
-              label={t('End the show')}
-              question={t('End it for good? Its link then plays the recording.')}
-              yes={t('End')}
-              does={() => act(() => call('POST', `${showPath(v.id)}:end`))}
-            />
+            <End show={show} act={act} />
           </div>
         )}
       </section>
     </div>
+  );
+}
+
+function End({ show, act }: { show: Show; act: ShowAction }): JSX.Element {
+  const end = (): void => act(() => call('POST', `${showPath(show.id)}:end`));
+  if (show.state === 'waiting') {
+    return (
+      <ConfirmLossButton
+        class="plain flush stop"
+        label={t('Call off the show')}
+        change={{ action: 'unpublish', videos: [show.id] }}
+        question={t('Call it off for good? Its link stops working. To postpone it, change its time instead.')}
+        yes={t('Call it off')}
+        does={end}
+      />
+    );
+  }
+
+  return (
+    <ConfirmButton
+      label={t('End the show')}
+      question={t('End it for good? Its link then plays the recording.')}
+      yes={t('End')}
+      does={end}
+    />
   );
 }
 
@@ -66,7 +87,7 @@ export function EndedShow({ video: v, may }: SectionProps): JSX.Element {
   const { data: show } = useLoad<Show>(showPath(v.id), 5_000);
   return (
     <section class="panel stack" aria-label={t('Live show')}>
-      <h2>{t('The show has ended')}</h2>
+      <h2>{v.show?.started_at ? t('The show has ended') : t('The show was called off')}</h2>
       {v.show?.reason && <p class="note">{sentence(v.show.reason)}</p>}
       {show && <Refusal show={show} />}
       {may && (

@@ -63,7 +63,7 @@ function Details({ earlier, made }: { earlier: Video | undefined; made: (show: S
     call('POST', '/v1/shows', {
       ...(earlier && (await settingsOf(earlier))),
       title,
-      ...(when && { publish_at: new Date(when).toISOString() }),
+      ...(when ? { publish_at: new Date(when).toISOString() } : { rehearse: true }),
       ...(keepKey && { reuse_key: earlier?.id }),
     });
   const create = (e: Event): void => {
@@ -76,9 +76,6 @@ function Details({ earlier, made }: { earlier: Video | undefined; made: (show: S
       made(show);
     });
   };
-  const withoutTime = keepKey
-    ? t('Without one, the show starts when you press Go live now.')
-    : t('Without one, the show starts as soon as your encoder sends, unless you choose to rehearse first.');
   return (
     <form class="panel stack" onSubmit={create}>
       <p class="field">
@@ -96,7 +93,7 @@ function Details({ earlier, made }: { earlier: Video | undefined; made: (show: S
           onInput={(e) => setWhen(e.currentTarget.value)}
         />
         <span id="zone" class="note">
-          {when ? zoneAndDistance(new Date(when)) : withoutTime}
+          {when ? zoneAndDistance(new Date(when)) : t('Without one, the show starts when you press Go live now.')}
         </span>
       </p>
       {earlier && (

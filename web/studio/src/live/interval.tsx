@@ -48,7 +48,9 @@ export function Interval(props: { show: Show; act: ShowAction | undefined; busy:
       <p role="timer">
         <b>{t('The show ends in {time} unless your encoder returns.', { time: clock(left) })}</b>
       </p>
-      <p class="note">{t('Viewers are told that it will continue.')}</p>
+      <p class="note">
+        {t('Viewers are told that it is paused. If you are done, end the show, so that they get its recording.')}
+      </p>
       {act && more > 0 && (
         <div class="buttons up1">
           <button type="button" class="main" disabled={busy} onClick={() => act(() => setLimit(show, limit + more))}>
