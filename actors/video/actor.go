@@ -115,7 +115,7 @@ func (a *shell) carryOut(effects []effect) {
 		case save:
 			a.save(ef.Video)
 		case wipe:
-			a.wipe(ef.Epoch)
+			a.wipe(ef)
 		case supply:
 			a.supply(ef)
 		case probe:
@@ -185,14 +185,18 @@ func (a *shell) save(v model.Video) {
 	a.carryOut(a.st.apply(time.Now(), saved{stored}))
 }
 
-func (a *shell) wipe(epoch uint64) {
+func (a *shell) wipe(ef wipe) {
 	ctx, cancel := context.WithTimeout(a.ctx, catalogTime)
 	defer cancel()
-	if err := a.s.ports.Catalog.Delete(ctx, a.id, epoch); err != nil {
+	takeOut := a.s.ports.Catalog.Delete
+	if ef.ToTrash {
+		takeOut = a.s.ports.Catalog.MoveToTrash
+	}
+	if err := takeOut(ctx, a.id, ef.Epoch); err != nil {
 		a.carryOut(a.st.apply(time.Now(), saveFailed{err}))
 		return
 	}
-	a.s.log.Info("video deleted", zap.String("video", string(a.id)))
+	a.s.log.Info("video deleted", zap.String("video", string(a.id)), zap.Bool("restorable", ef.ToTrash))
 	a.carryOut(a.st.apply(time.Now(), saved{}))
 }
 

@@ -22,10 +22,11 @@ func (s *State) command(now time.Time, e event) []effect {
 	}
 	var out []effect
 	s.draftBefore = s.draft
-	switch e.(type) {
+	switch e := e.(type) {
 	case erase:
 		s.erasing, s.saving = true, true
-		return append(s.abandon(), wipe{s.v.Epoch})
+		s.toTrash = e.ToTrash && s.v.Replaces == nil
+		return append(s.abandon(), wipe{s.v.Epoch, s.toTrash})
 	case setSupply, uploadStarted, uploadEnded, takeFile, takeEarlierFile:
 		out = s.abandon() // work under way is for the previous source
 	}
@@ -62,6 +63,9 @@ func (s *State) changed(now time.Time, e event) (*model.Video, error) {
 	case editShow:
 		return withShowEdit(v, e.ShowEdit)
 	case erase:
+		if e.ToTrash && v.Show.HasBegun() {
+			return nil, fault.New("actors/video.MoveToTrash", fault.Conflict, "the show has just begun: end it first")
+		}
 		return &v, nil
 	case edit:
 		before := s.next()

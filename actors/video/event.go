@@ -79,7 +79,7 @@ type (
 		Texts map[string]string // from Packager.StoreTexts
 	}
 	retry           struct{}
-	erase           struct{}
+	erase           struct{ ToTrash bool }
 	uploadStarted   struct{ Upload string }
 	uploadCompleted struct{ Upload string }
 	uploadEnded     struct{ Upload string } // before it was complete, or after the video failed
@@ -122,7 +122,10 @@ type (
 	// save writes the record. The shell applies saved or saveFailed before any other event.
 	save struct{ Video model.Video }
 	// wipe deletes the record. The same events follow.
-	wipe struct{ Epoch uint64 }
+	wipe struct {
+		Epoch   uint64
+		ToTrash bool
+	}
 	// probe and pack start the step with this number.
 	probe struct {
 		ID    uint64

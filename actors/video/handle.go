@@ -68,24 +68,6 @@ func (s *Videos) Retry(ctx context.Context, id model.VideoID) (model.Video, erro
 	return s.command(ctx, "actors/video.Retry", id, retry{})
 }
 
-// Delete deletes a video and ends its uploads. Its other files are removed in the background. It fails with NotFound
-// if there is no such video.
-func (s *Videos) Delete(ctx context.Context, id model.VideoID) error {
-	v, err := s.command(ctx, "actors/video.Delete", id, erase{})
-	if err != nil {
-		return err
-	}
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), catalogTime)
-	defer cancel()
-	if v.Replacement != "" {
-		if err = s.Delete(ctx, v.Replacement); err != nil && fault.KindOf(err) == fault.NotFound {
-			err = nil
-		}
-	}
-	_ = s.ports.Janitor.EndUploads(ctx, id) // Janitor.Remove repeats it, and logs a failure
-	return err
-}
-
 // UploadStarted reports that an upload has started. It fails with Conflict if the video already has a
 // source.
 func (s *Videos) UploadStarted(ctx context.Context, id model.VideoID, upload string) (model.Video, error) {

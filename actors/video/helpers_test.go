@@ -25,6 +25,8 @@ import (
 // fakePorts are the ports of an origin: a catalog that survives restarts, and steps that take a second
 // each.
 type fakePorts struct {
+	video.Catalog // the trash, which these tests do not use
+
 	mu                sync.Mutex // guards what follows
 	rows              map[model.VideoID]model.Video
 	probes            int

@@ -19,7 +19,12 @@ type Catalog interface {
 	// Claim raises the record's epoch and returns the record.
 	Claim(ctx context.Context, id model.VideoID) (model.Video, error)
 	Put(ctx context.Context, v model.Video) (model.Video, error)
+	// Delete also removes a video from the trash, whatever the epoch.
 	Delete(ctx context.Context, id model.VideoID, epoch uint64) error
+	MoveToTrash(ctx context.Context, id model.VideoID, epoch uint64) error
+	RestoreFromTrash(ctx context.Context, id model.VideoID) (model.Video, error)
+	// Stored is Get, but also finds a video in the trash.
+	Stored(ctx context.Context, id model.VideoID) (model.Video, error)
 	// Unfinished lists the videos that have a step to do: from the supply of a file to the packaging of new captions.
 	Unfinished(ctx context.Context) ([]model.VideoID, error)
 	// Scheduled returns the videos whose NextTime has come, and the next time after now, zero for none.

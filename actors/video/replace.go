@@ -101,7 +101,7 @@ func (s *State) handedOver(now time.Time, err error) []effect {
 		return nil
 	}
 	s.erasing, s.saving = true, true
-	return []effect{wipe{s.v.Epoch}}
+	return []effect{wipe{Epoch: s.v.Epoch}}
 }
 
 // replaced returns the record with the content of another one, nil if it has that content already.

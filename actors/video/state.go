@@ -29,6 +29,7 @@ type State struct {
 	answerAfterSave bool         // the save under way is for a command
 	draftBefore     *model.Video // the draft that the command changed
 	erasing         bool
+	toTrash         bool // the deletion under way keeps the video's files
 
 	steps     uint64          // number of the newest probe or pack
 	texts     []model.Caption // that the newest packText packages
@@ -156,6 +157,9 @@ func (s *State) saved(now time.Time, v model.Video) []effect {
 	s.saving, s.draft = false, nil
 	if s.erasing {
 		s.stopped = true
+		if s.toTrash {
+			return []effect{answer{}, retire{Gone: true}}
+		}
 		return []effect{answer{}, remove{s.v}, retire{Gone: true}}
 	}
 	gone, begun := forgotten(s.v, v), s.v.Beginning

@@ -24,7 +24,7 @@ func TestUsageErrorsSayWhatIsExpected(t *testing.T) {
 func TestUnknownCommandsAreUsageErrors(t *testing.T) {
 	for args, want := range map[string]string{
 		"gate get":     `unknown command "get" for "streamgate gate": use one of count, decide, explain, set, show`,
-		"video shwo v": "publish, recipient, replace, set, show",
+		"video shwo v": "publish, recipient, replace, restore, set, show",
 		"chains":       `unknown command "chains"`,
 	} {
 		if code, out, errs := call(t, http.NotFound, strings.Fields(args)...); code != ExitUsage || out != "" || !strings.Contains(errs, want) {

@@ -6,6 +6,7 @@ import (
 	"github.com/streamgate/streamgate/internal/cli/earlier"
 	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/cli/shop"
+	"github.com/streamgate/streamgate/internal/cli/trash"
 	"github.com/streamgate/streamgate/internal/client"
 )
 
@@ -19,21 +20,14 @@ func videoCmd(d Deps, api *kit.API) *cobra.Command {
 		videoSummaryCmd(d, api, "publish", "Make a video available to viewers who pass its gate", "POST", "/v1/videos/%s:publish"),
 		confirmingLoss(api, videoSummaryCmd(d, api, "unpublish", "Take a video offline and end its sessions", "POST", "/v1/videos/%s:unpublish")),
 		videoDropPreviousCmd(d, api), earlier.UndoCmd(api), earlier.KeepCmd(api),
-		confirmingLoss(api, videoDeleteCmd(api)),
+		trash.DeleteCmd(api), trash.ListCmd(api), trash.EmptyCmd(api),
+		videoSummaryCmd(d, api, "restore", "Bring a deleted video back from the trash, as a draft", "POST", "/v1/videos/%s:restore"),
 		videoSetCmd(d, api), videoChaptersCmd(d, api), videoPosterCmd(d, api), shop.VideoOfferCmd(api),
 		videoPreviewCmd(api), videoSitesCmd(d, api), videoUploadCmd(d, api), videoUploadLinkCmd(d, api),
 		videoCancelUploadCmd(d, api), videoReplaceCmd(d, api), videoProgressCmd(d, api),
 		videoTrimCmd(d, api), videoClipCmd(d, api), videoTrailerCmd(d, api), videoDownloadCmd(d, api), videoTraceCmd(d, api),
 		videoExportCmd(d, api), videoImportCmd(d, api), videoRecipientCmd(api))
 	return parent
-}
-
-func videoDeleteCmd(api *kit.API) *cobra.Command {
-	return &cobra.Command{Use: "delete VIDEO", Short: "Delete a video and all its files", Args: cobra.ExactArgs(1),
-		Example: "  streamgate video delete hd2k4...",
-		RunE: func(cmd *cobra.Command, args []string) error {
-			return api.CallAndPrint(cmd.Context(), "DELETE", client.Path("/v1/videos/%s", args[0]))
-		}}
 }
 
 // confirmingLoss makes a command say first who loses its VIDEO. The command's name is the action of a shop.Change.

@@ -50,6 +50,9 @@ const ShowWindow = 3500 * time.Millisecond
 // Open reports whether there is a show that an encoder can feed.
 func (s *Show) Open() bool { return s != nil && s.State != ShowEnded }
 
+// HasBegun reports whether there is a show that has begun and not ended.
+func (s *Show) HasBegun() bool { return s.Open() && s.State != ShowWaiting }
+
 // Rehearses reports whether the video is a show before its start, so that what an encoder sends is only for the team.
 func (v Video) Rehearses() bool {
 	return v.Show != nil && v.Show.State == ShowWaiting && (v.Show.Rehearse || !v.PublishAt.IsZero())

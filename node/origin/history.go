@@ -158,12 +158,23 @@ type recordingCatalog struct {
 
 // Delete implements actors/video.Catalog.
 func (c recordingCatalog) Delete(ctx context.Context, id model.VideoID, epoch uint64) error {
-	if c.local != nil {
-		if err := c.local.Deleting(id); err != nil { // a deletion must be able to free a full disk
-			c.local.Log.Warn("deletion not recorded; a crash during it would put deletion on hold", zap.String("video", string(id)), zap.Error(err))
-		}
-	}
+	c.record(id)
 	return c.Catalog.Delete(ctx, id, epoch)
+}
+
+// MoveToTrash implements actors/video.Catalog. After a rollout is undone, the previous release takes it for a deletion.
+func (c recordingCatalog) MoveToTrash(ctx context.Context, id model.VideoID, epoch uint64) error {
+	c.record(id)
+	return c.Catalog.MoveToTrash(ctx, id, epoch)
+}
+
+func (c recordingCatalog) record(id model.VideoID) {
+	if c.local == nil {
+		return
+	}
+	if err := c.local.Deleting(id); err != nil { // a deletion must be able to free a full disk
+		c.local.Log.Warn("deletion not recorded; a crash during it would put deletion on hold", zap.String("video", string(id)), zap.Error(err))
+	}
 }
 
 // trust says what to do if the database is behind the bucket.

@@ -43,3 +43,7 @@ type videosToFollow struct {
 func (v videosToFollow) Delete(ctx context.Context, id model.VideoID) error {
 	return v.creators.Delete(ctx, id)
 }
+
+func (v videosToFollow) MoveToTrash(ctx context.Context, id model.VideoID) error {
+	return v.creators.MoveToTrash(ctx, id)
+}

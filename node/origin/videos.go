@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
@@ -169,17 +170,73 @@ func (v videos) DropPrevious(ctx context.Context, id model.VideoID) (model.Video
 	return v.linked(v.role.videos.DropPrevious(ctx, id))
 }
 
+// Delete deletes a video for good, also from the trash.
 func (v videos) Delete(ctx context.Context, id model.VideoID) error {
+	err := v.takeDown(ctx, id, v.role.videos.Delete)
+	if err != nil && fault.KindOf(err) == fault.NotFound {
+		err = v.role.videos.Purge(ctx, id)
+	}
+	if err != nil {
+		return err
+	}
+
+	for _, d := range v.catalog.Trash() {
+		if d.TrailerOf == id {
+			err = errors.Join(err, v.role.videos.Purge(ctx, d.ID))
+		}
+	}
+	return err
+}
+
+// MoveToTrash first ends a show that has begun, so that its recording can be restored.
+func (v videos) MoveToTrash(ctx context.Context, id model.VideoID) error {
+	if was, _ := v.catalog.ShowSchedule(id); was.Show.HasBegun() {
+		if err := v.shows.End(ctx, id); err != nil {
+			return err
+		}
+	}
+	return v.takeDown(ctx, id, v.role.videos.MoveToTrash)
+}
+
+func (v videos) takeDown(ctx context.Context, id model.VideoID, remove func(context.Context, model.VideoID) error) error {
 	// Previews end before the deletion, so that a crash leaves none, and after it, for those that began meanwhile.
 	if err := v.role.previews.EndOf(ctx, id); err != nil {
 		return err
 	}
 	defer v.shows.Deleted(id)
 	defer v.trailers.Recheck()
-	if err := v.role.videos.Delete(ctx, id); err != nil {
+	if err := remove(ctx, id); err != nil {
 		return err
 	}
 	return v.role.previews.EndOf(context.WithoutCancel(ctx), id)
+}
+
+// Restore also brings back the video's trailers. The video gets the present gate of its series, or leaves one that is gone.
+func (v videos) Restore(ctx context.Context, id model.VideoID) (model.Video, error) {
+	trailers := v.catalog.TrailersDeletedWith(id)
+	restored, err := v.role.videos.Restore(ctx, id)
+	if err != nil {
+		return restored, err
+	}
+
+	defer v.trailers.Recheck()
+	for _, trailer := range trailers {
+		if _, err := v.role.videos.Restore(ctx, trailer); err != nil {
+			return restored, err
+		}
+	}
+
+	series := restored.Series
+	if _, err := v.series.GetSeries(ctx, series); err != nil && fault.KindOf(err) == fault.NotFound {
+		series = ""
+	}
+	return v.Edit(ctx, id, model.VideoEdit{Series: &series})
+}
+
+func (v videos) Trash() []catalog.Deleted { return v.catalog.Trash() }
+
+func (v videos) Purge(ctx context.Context, id model.VideoID) error {
+	return v.role.videos.Purge(ctx, id)
 }
 
 func (v videos) Progress(ctx context.Context, id model.VideoID) (model.Progress, error) {

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/textfile"
+	"github.com/streamgate/streamgate/internal/walletlist"
 	"github.com/streamgate/streamgate/origin/rest"
 )
 
@@ -97,4 +99,21 @@ func (s *Server) estimate(w http.ResponseWriter, r *http.Request) error {
 		body = append(body, bodyOf(b))
 	}
 	return rest.Send(w, http.StatusOK, map[string]any{"guesses": guesses, "blocks": body})
+}
+
+// readWalletList answers POST /v1/wallets:read?column=. The body is a text or a CSV file. Nothing is stored.
+func (s *Server) readWalletList(w http.ResponseWriter, r *http.Request) error {
+	raw, err := rest.ReadList(w, r)
+	if err != nil {
+		return err
+	}
+	text, err := textfile.TableText(raw)
+	if err != nil {
+		return err
+	}
+	list, err := walletlist.Read(string(text), r.URL.Query().Get("column"), rest.MaxListedWallets)
+	if err != nil {
+		return err
+	}
+	return rest.Send(w, http.StatusOK, list)
 }

@@ -73,6 +73,22 @@ func TestMoneyIsNamedAfterARemovalAndEndsWhenItIsRevoked(t *testing.T) {
 	w.wantProblem(200, `"profile":{"description":"Knots","state":"waiting"}`, "GET", clonedPath, "")
 }
 
+func TestARestoredVideoLacksALinkThatWasRevokedMeanwhile(t *testing.T) {
+	w, _, id, cookie := withOwners(t)
+	_, err := w.catalog.Create(t.Context(), model.Video{ID: "knots", Title: "Knots", Creator: "admin", State: model.Created, Gate: []byte(crewGate)})
+	must(t, err)
+	w.by(cookie, 200, "PUT", "/v1/videos/knots/offer", linkBody)
+	w.by(cookie, 204, "DELETE", "/v1/videos/knots", "")
+	w.want(200, nil, "POST", "/v1/videos/knots:restore", "")
+	w.wantProblem(200, otherShop, "GET", "/v1/videos/knots/offer", "")
+
+	w.by(cookie, 204, "DELETE", "/v1/videos/knots", "")
+	w.want(204, nil, "DELETE", "/v1/members/"+id, "")
+	w.revoke("member:"+id, 1)
+	w.want(200, nil, "POST", "/v1/videos/knots:restore", "")
+	w.want(404, nil, "GET", "/v1/videos/knots/offer", "")
+}
+
 func TestEditingOrCopyingAGrantDoesNotChangeItsMaker(t *testing.T) {
 	w := open(t, cluster{})
 	w.lesson("knots")

@@ -39,7 +39,6 @@ func (s *Server) accountRoutes() []rest.Route {
 		{Pattern: "GET /v1/videos", Scope: account.VideosRead, TestKeys: true, Handle: s.listVideos},
 		{Pattern: "POST /v1/videos", Scope: account.VideosWrite, TestKeys: true, Handle: s.createVideo, Action: "video.create"},
 		{Pattern: "GET /v1/videos/{video}", Scope: account.VideosRead, Handle: s.getVideo},
-		{Pattern: "DELETE /v1/videos/{video}", Scope: account.VideosWrite, Handle: s.deleteVideo, Action: "video.delete"},
 		{Pattern: "POST /v1/videos/{video}:publish", Scope: account.VideosWrite, Handle: s.publish(true), Action: "video.publish"},
 		{Pattern: "POST /v1/videos/{video}:unpublish", Scope: account.VideosWrite, Handle: s.publish(false), Action: "video.unpublish"},
 		{Pattern: "POST /v1/videos/{video}:replace", Scope: account.VideosWrite, Handle: s.replace, Action: "video.replace"},
@@ -114,6 +113,11 @@ func (s *Server) accountRoutes() []rest.Route {
 		{Pattern: "DELETE /v1/videos/{video}/statistics", Scope: account.VideosWrite, Handle: s.eraseStatistics, Action: "statistics.erase"},
 		{Pattern: "GET /v1/statistics", Scope: account.SessionsRead, Handle: s.analytics},
 		{Pattern: "GET /v1/statistics:export", Scope: account.SessionsRead, Handle: s.exportAnalytics},
+		// videos_trash.go
+		{Pattern: "DELETE /v1/videos/{video}", Scope: account.VideosWrite, Handle: s.deleteVideo, Action: "video.delete"},
+		{Pattern: "POST /v1/videos/{video}:restore", Scope: account.VideosWrite, Handle: s.restoreVideo, Action: "video.restore"},
+		{Pattern: "GET /v1/trash", Scope: account.VideosRead, Handle: s.listTrash},
+		{Pattern: "DELETE /v1/trash", Scope: account.VideosWrite, Handle: s.emptyTrash, Action: "trash.empty"},
 		// videos_traces.go
 		{Pattern: "POST /v1/videos/{video}/traces", Scope: account.SessionsRead, Handle: s.startTrace, Action: "trace.start"},
 		{Pattern: "PUT /v1/videos/{video}/traces/{trace}/copy", Scope: account.SessionsRead, Handle: s.putTraceCopy, Stream: true},
@@ -167,7 +171,6 @@ func (s *Server) accountRoutes() []rest.Route {
 		// gates_wallets.go
 		{Pattern: "POST /v1/gates:decide", Scope: account.VideosRead, TestKeys: true, Handle: s.decideMany},
 		{Pattern: "POST /v1/gates:estimate", Scope: account.VideosRead, TestKeys: true, Handle: s.estimate},
-		// gates_wallets_list.go
 		{Pattern: "POST /v1/wallets:read", Scope: account.VideosRead, TestKeys: true, Handle: s.readWalletList},
 
 		// chains.go

@@ -290,4 +290,8 @@ var sameCalls = []struct{ rpc, route, body, message string }{
 	{"RolloutService.CommitRollout", "POST /v1/rollouts/9:commit", ``, `{"rollout":"9"}`},
 	{"AuditService.ListAudit", "GET /v1/audit?action=video.create", ``, `{"action":"video.create"}`},
 	{"VideoService.DeleteVideo", "DELETE /v1/videos/made1", ``, `{"video":"made1"}`},
+	{"VideoService.ListTrash", "GET /v1/trash", ``, `{}`},
+	{"VideoService.RestoreVideo", "POST /v1/videos/made1:restore", ``, `{"video":"made1"}`},
+	{"VideoService.DeleteVideo", "DELETE /v1/videos/made1?permanently=true", ``, `{"video":"made1","permanently":true}`},
+	{"VideoService.EmptyTrash", "DELETE /v1/trash", ``, `{}`},
 }

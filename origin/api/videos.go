@@ -40,7 +40,7 @@ type Videos interface {
 	// SupplyFrom makes the origin get the file of a video that has none.
 	SupplyFrom(ctx context.Context, id model.VideoID, from model.Supply) (model.Video, error)
 	EarlierFiles
-	Delete(ctx context.Context, id model.VideoID) error
+	Deletions
 	Progress(ctx context.Context, id model.VideoID) (model.Progress, error)
 	// Watch sends the progress now and at each change. A slow reader may miss some, but never the latest. The
 	// channel closes when ctx ends or the video is deleted.
@@ -154,19 +154,6 @@ func (s *Server) getVideo(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	return rest.Send(w, http.StatusOK, v)
-}
-
-// deleteVideo answers DELETE /v1/videos/{video}.
-func (s *Server) deleteVideo(w http.ResponseWriter, r *http.Request) error {
-	id, err := rest.VideoID(r)
-	if err != nil {
-		return err
-	}
-	if err := s.Videos.Delete(r.Context(), id); err != nil {
-		return err
-	}
-	w.WriteHeader(http.StatusNoContent)
-	return nil
 }
 
 // replace answers POST /v1/videos/{video}:replace with where to upload the new file.

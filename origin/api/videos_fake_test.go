@@ -115,11 +115,23 @@ func (v *videos) SupplyFrom(ctx context.Context, id model.VideoID, from model.Su
 }
 
 func (v *videos) Delete(ctx context.Context, id model.VideoID) error {
-	if _, err := v.cat.Get(ctx, id); err != nil {
+	if _, err := v.cat.Stored(ctx, id); err != nil {
 		return err
 	}
 	return v.cat.Delete(ctx, id, 0)
 }
+
+func (v *videos) Purge(ctx context.Context, id model.VideoID) error { return v.Delete(ctx, id) }
+
+func (v *videos) MoveToTrash(ctx context.Context, id model.VideoID) error {
+	return v.cat.MoveToTrash(ctx, id, 0)
+}
+
+func (v *videos) Restore(ctx context.Context, id model.VideoID) (model.Video, error) {
+	return v.cat.RestoreFromTrash(ctx, id)
+}
+
+func (v *videos) Trash() []catalog.Deleted { return v.cat.Trash() }
 
 func (v *videos) Progress(ctx context.Context, id model.VideoID) (model.Progress, error) {
 	m, err := v.cat.Get(ctx, id)

@@ -43,6 +43,7 @@ type Catalog struct {
 	seller    atomic.Pointer[Seller] // nil without managed passes
 	uses      uses
 	index     *index
+	trash     *trash
 	feed      *Feed
 	lineNo    atomic.Uint64
 	mu        sync.Mutex // held while a row is written, so that feed entries are numbered in order
@@ -95,7 +96,8 @@ func Open(cfg Config, db *kv.DB) (*Catalog, error) {
 	}
 	c.viewers = db.Bucket("catalog_viewers")
 	c.front.bucket, c.offers.bucket = db.Bucket("catalog_storefront"), db.Bucket("catalog_offers")
-	if err := errors.Join(c.front.load(), c.offers.load()); err != nil {
+	c.trash = trashIn(db)
+	if err := errors.Join(c.front.load(), c.offers.load(), c.trash.load()); err != nil {
 		return nil, fault.Wrap(op, err)
 	}
 	if err := c.resumeAudit(); err != nil {
@@ -127,6 +129,9 @@ func (c *Catalog) Create(ctx context.Context, v model.Video) (model.Video, error
 	v.UpdatedAt = v.CreatedAt
 	v.Playable, v.Traced = playable(v), v.HasTracedFile()
 	err := c.write(func(t *kv.Txn) (*change, error) {
+		if _, err := c.trash.find(v.ID); err == nil {
+			return nil, fault.New(op, fault.Conflict, "video %s is in the trash", v.ID)
+		}
 		switch _, err := t.Get(c.videos, []byte(v.ID)); {
 		case err == nil:
 			return nil, fault.New(op, fault.Conflict, "video %s already exists", v.ID)
@@ -221,7 +226,7 @@ func (c *Catalog) replace(ctx context.Context, op string, id model.VideoID,
 		return v, err
 	}
 	err = c.write(func(t *kv.Txn) (*change, error) {
-		r, err := c.getRow(t, id)
+		r, err := c.getRow(t, c.videos, id)
 		if err != nil {
 			return nil, err
 		}
@@ -245,28 +250,29 @@ func (c *Catalog) replace(ctx context.Context, op string, id model.VideoID,
 	return v, fault.Wrap(op, err)
 }
 
-// Delete removes a video. An epoch older than the row's is Conflict. Deleting an unknown video is not an error, so a delete may
-// be repeated.
+// Delete removes a video for good, also from the trash, where its epoch does not matter. Otherwise an epoch older than the
+// row's is Conflict. Deleting an unknown video is not an error, so a delete may be repeated.
 func (c *Catalog) Delete(ctx context.Context, id model.VideoID, epoch uint64) error {
 	const op = "origin/catalog.Delete"
 	if err := alive(ctx, op); err != nil {
 		return err
 	}
 	err := c.write(func(t *kv.Txn) (*change, error) {
-		r, err := c.getRow(t, id)
+		from := c.videos
+		if _, err := c.trash.find(id); err == nil {
+			from = c.trash.rows
+		}
+		r, err := c.getRow(t, from, id)
 		if fault.KindOf(err) == fault.NotFound && err != nil {
 			return nil, nil
 		}
 		if err != nil {
 			return nil, err
 		}
-		if epoch < r.Epoch {
-			return nil, fault.New(op, fault.Conflict, "video %s is at epoch %d, the delete has %d", id, r.Epoch, epoch)
-		}
 		for _, d := range []struct {
 			bucket *kv.Bucket
 			key    []byte
-		}{{c.videos, []byte(id)}, {c.manifests, []byte(id)}, {c.manifests, beginningKey(id)}, {c.posters, []byte(id)}, {c.order, orderKey(r.Video)}} {
+		}{{c.manifests, []byte(id)}, {c.manifests, beginningKey(id)}, {c.posters, []byte(id)}} {
 			if err := t.Delete(d.bucket, d.key); err != nil {
 				return nil, err
 			}
@@ -274,13 +280,37 @@ func (c *Catalog) Delete(ctx context.Context, id model.VideoID, epoch uint64) er
 		if err := c.putPrevious(t, r, model.Video{ID: id}); err != nil {
 			return nil, err
 		}
-		gone := model.Video{ID: id, Version: r.Version + 1}
-		if err := c.putDeleted(t, r.Video); err != nil {
+		if from == c.videos {
+			return c.takeOut(t, r, epoch, false)
+		}
+
+		t.SetPriority(kv.Critical)
+		if err := c.trash.remove(t, id); err != nil {
 			return nil, err
 		}
-		return feedEntry(r.Video, gone), nil
-	}, func() { c.index.remove(id) })
+		r.Version++ // the move to the trash has taken one
+		return nil, c.putDeleted(t, r.Video, false)
+	}, func() {
+		c.index.remove(id)
+		c.trash.note(id, nil)
+	})
 	return fault.Wrap(op, err)
+}
+
+// takeOut removes the row of a video, and returns the feed entry that ends its playback.
+func (c *Catalog) takeOut(t *kv.Txn, r row, epoch uint64, toTrash bool) (*change, error) {
+	if epoch < r.Epoch {
+		return nil, fault.New("origin/catalog.takeOut", fault.Conflict, "video %s is at epoch %d, the delete has %d", r.ID, r.Epoch, epoch)
+	}
+
+	t.SetPriority(kv.Critical) // it ends access, and is the way to free a full disk
+	if err := t.Delete(c.videos, []byte(r.ID)); err != nil {
+		return nil, err
+	}
+	if err := t.Delete(c.order, orderKey(r.Video)); err != nil {
+		return nil, err
+	}
+	return feedEntry(r.Video, model.Video{ID: r.ID, Version: r.Version + 1}), c.putDeleted(t, r.Video, toTrash)
 }
 
 // write runs fn in a transaction, together with the feed entry that fn returns, and wakes the feed's readers. Once it is

@@ -73,12 +73,12 @@ func (c *Catalog) putEvents(t *kv.Txn, old, now model.Video) error {
 	return nil
 }
 
-func (c *Catalog) putDeleted(t *kv.Txn, v model.Video) error {
+func (c *Catalog) putDeleted(t *kv.Txn, v model.Video, toTrash bool) error {
 	if v.Replaces != nil {
 		return nil // it prepared a file for another video, which stays
 	}
 	v.Version++
-	return c.putEvent(t, v, model.VideoDeleted, c.cfg.Now().UTC().Round(0), map[string]any{"state": v.State})
+	return c.putEvent(t, v, model.VideoDeleted, c.cfg.Now().UTC().Round(0), map[string]any{"state": v.State, "restorable": toTrash})
 }
 
 func (c *Catalog) putEvent(t *kv.Txn, v model.Video, what model.EventType, at time.Time, data map[string]any) error {

@@ -8,10 +8,15 @@ import (
 	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
-// Exists returns a function that reports whether a database has a video. Unlike Open, it changes nothing.
+// Exists returns a function that reports whether a database has a video, if only in the trash. Unlike Open, it changes nothing.
 func Exists(db *kv.DB) func(model.VideoID) (bool, error) {
-	videos := videosIn(db)
-	return func(id model.VideoID) (bool, error) { return videos.Has([]byte(id)) }
+	videos, deleted := videosIn(db), trashIn(db).entries
+	return func(id model.VideoID) (bool, error) {
+		if has, err := videos.Has([]byte(id)); has || err != nil {
+			return has, err
+		}
+		return deleted.Has([]byte(id))
+	}
 }
 
 // PublishedIn lists the published videos of a database, and changes nothing either.

@@ -114,8 +114,25 @@ func (x *index) finish(err error) {
 	x.known.Store(nil)
 }
 
-// Has reports whether a video exists. It reads nothing from disk, and does not wait for the index to load.
+// Empty reports whether the catalog has no videos, apart from its trash. It reads nothing from disk, and does not wait for the index to load.
+func (c *Catalog) Empty() bool {
+	if known := c.index.known.Load(); known != nil {
+		return len(*known) == 0
+	}
+	c.index.mu.RLock()
+	defer c.index.mu.RUnlock()
+	return len(c.index.byID) == 0
+}
+
+// Has reports whether a video exists, if only in the trash. It reads nothing from disk, and does not wait for the index
+// to load.
 func (c *Catalog) Has(id model.VideoID) bool {
+	c.trash.mu.RLock() // so that a video on its way into or out of the trash is not missed
+	defer c.trash.mu.RUnlock()
+	if _, isInTrash := c.trash.byID[id]; isInTrash {
+		return true
+	}
+
 	if known := c.index.known.Load(); known != nil {
 		return (*known)[id] != nil
 	}

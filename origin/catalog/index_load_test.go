@@ -148,6 +148,7 @@ func TestLookUpsAreServedWhileTheIndexLoads(t *testing.T) {
 		db := kv.UseEngine(engine, zap.NewNop())
 		c := &Catalog{cfg: Config{Background: true}, db: db, videos: db.Bucket("catalog_videos"), manifests: db.Bucket("catalog_manifests"), order: db.Bucket("catalog_order")}
 		c.series = db.Bucket("catalog_series")
+		c.trash = trashIn(db)
 		if err := c.openIndex(); err != nil {
 			t.Fatal(err)
 		}

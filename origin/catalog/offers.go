@@ -75,6 +75,8 @@ type StoredOffer struct {
 	model.Offer
 	Video model.VideoID
 	Owner OfferOwner
+	// IsDeleted is true if the video is in the trash.
+	IsDeleted bool
 }
 
 // StoredOffers returns all offers from memory, those of series and passes first.
@@ -104,6 +106,12 @@ func (c *Catalog) eachOffer(yield func(StoredOffer) bool) {
 	c.offers.mu.RUnlock()
 	for owner, o := range shared {
 		if !yield(StoredOffer{Offer: o, Owner: owner}) {
+			return
+		}
+	}
+
+	for _, d := range c.Trash() {
+		if d.Offer != nil && !yield(StoredOffer{Offer: *d.Offer, Video: d.ID, IsDeleted: true}) {
 			return
 		}
 	}

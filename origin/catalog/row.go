@@ -31,9 +31,9 @@ func rowOf(v model.Video) row {
 
 func (r row) hasBeginning() bool { return r.BeginningOf != "" && r.BeginningOf == r.Upload }
 
-func (c *Catalog) getRow(t *kv.Txn, id model.VideoID) (row, error) {
+func (c *Catalog) getRow(t *kv.Txn, from *kv.Bucket, id model.VideoID) (row, error) {
 	var r row
-	raw, err := t.Get(c.videos, []byte(id))
+	raw, err := t.Get(from, []byte(id))
 	if err != nil {
 		if fault.KindOf(err) == fault.NotFound {
 			return r, noVideo(id)

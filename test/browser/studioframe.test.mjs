@@ -95,8 +95,23 @@ test('a selected video without a rule is not published, and deleting it asks fir
   await bar.getByText('1 video has no rule yet and stays unpublished').waitFor();
   assert.equal((await studio.api('GET', `/v1/videos/${video.id}`)).publish, false);
   await bar.getByRole('button', { name: 'Delete' }).click();
-  await bar.getByRole('alertdialog', { name: 'Delete 1 video for good?' }).getByRole('button', { name: 'Delete' }).click();
+  await bar.getByRole('alertdialog', { name: 'Move 1 video to the trash?' }).getByRole('button', { name: 'Delete' }).click();
   await page.getByLabel('Select No rule yet').waitFor({ state: 'detached' });
+
+  const inTrash = page.getByRole('region', { name: 'No rule yet' });
+  await page.getByRole('main').getByRole('link', { name: 'Trash' }).click();
+  await inTrash.getByRole('button', { name: 'Restore' }).click();
+  await page.waitForURL(`**/#/video/${video.id}`);
+  await studio.press('Delete this video');
+  await studio.press('Delete');
+  await page.getByRole('main').getByRole('link', { name: 'Trash' }).click();
+  await inTrash.waitFor();
+  await snapshot(page, 'studio-trash.png');
+  await assertNoAxeFindings(page, 'trash');
+  await studio.press('Empty trash');
+  await studio.press('Delete');
+  await page.getByText('The trash is empty').waitFor();
+  assert.deepEqual((await studio.api('GET', '/v1/trash')).videos, []);
   assert.deepEqual(studio.faults, []);
 });
 

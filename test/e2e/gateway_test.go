@@ -146,7 +146,7 @@ func TestVideoIsExportedAndImportedByCommandLine(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer func() {
-		if _, err := demo.creator(t, "video", "delete", again); err != nil {
+		if _, err := demo.creator(t, "video", "delete", again, "--permanently"); err != nil {
 			t.Error(err)
 		}
 	}()
@@ -213,7 +213,7 @@ func TestImportResumesAfterTheOriginIsKilled(t *testing.T) {
 		t.Errorf("of %d bytes the restarted origin received %v; %d were sent", size, taken, line.Up())
 	}
 	t.Logf("archive of %d bytes: %d sent, %.0f received by the restarted origin", size, line.Up(), taken)
-	if _, err := demo.creator(t, "video", "delete", id); err != nil {
+	if _, err := demo.creator(t, "video", "delete", id, "--permanently"); err != nil {
 		t.Error(err)
 	}
 }
@@ -269,7 +269,7 @@ func TestInterruptedImportLeavesNoBlocksAndCanBeRepeated(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := demo.creator(t, "video", "delete", again); err != nil {
+	if _, err := demo.creator(t, "video", "delete", again, "--permanently"); err != nil {
 		t.Error(err)
 	}
 	// The video that shares these blocks still has them.

@@ -31,7 +31,7 @@ func TestAnOlderEmbeddedDatabaseLosesNothingUntilADayAfterItsRelease(t *testing.
 		return id
 	}
 	remove := func(id model.VideoID) {
-		noError(t, d.Creator(t).Call(ctx, http.MethodDelete, "/v1/videos/"+string(id), nil, nil))
+		noError(t, d.Creator(t).Call(ctx, http.MethodDelete, "/v1/videos/"+string(id)+"?permanently=true", nil, nil))
 	}
 	shell := func(script string) {
 		cmd := exec.CommandContext(ctx, "sh", "-ec", script)

@@ -25,6 +25,8 @@ const (
 	lowFactor = 4
 )
 
+const freeSpace = "Free some space (on an origin, first with 'streamgate video empty-trash') or enlarge the disk"
+
 // Disk checks the disk of a folder: free space, whether writing works, and how long it takes.
 type Disk struct {
 	dir     string
@@ -97,10 +99,10 @@ func (d *Disk) Check() []Reason {
 		out = append(out, Reason{Code: "disk-failing", Says: err.Error(), Fix: "Check the disk of node.data_dir"})
 	case free < d.reserve:
 		out = append(out, Reason{Code: "disk-full", Says: fmt.Sprintf("%s has %d of %d MiB free, want at least %d", d.dir, free>>20, size>>20, d.reserve>>20),
-			Fix: "Free some space or enlarge the disk; the node recovers on its own"})
+			Fix: freeSpace + "; the node recovers on its own"})
 	case free < lowFactor*d.reserve:
 		out = append(out, Reason{Code: "disk-low", Says: fmt.Sprintf("%s has %d of %d MiB free", d.dir, free>>20, size>>20),
-			Fix: "Free some space or enlarge the disk", Warning: true})
+			Fix: freeSpace, Warning: true})
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()

@@ -66,6 +66,9 @@ func (s *Service) follow(ctx context.Context, o catalog.Opening) error {
 		if fault.KindOf(err) != fault.NotFound { // the index also lacks what it cannot read
 			return err
 		}
+		if s.catalog.Has(o.Film.ID) {
+			return s.videos.MoveToTrash(ctx, o.ID)
+		}
 		return s.videos.Delete(ctx, o.ID)
 	}
 	if o.Footage == catalog.FootageRemoved {

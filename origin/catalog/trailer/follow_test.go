@@ -27,6 +27,8 @@ func (o *origin) Delete(_ context.Context, id model.VideoID) error {
 	return nil
 }
 
+func (o *origin) Has(model.VideoID) bool { return false }
+
 func (o *origin) SetPublish(_ context.Context, id model.VideoID, publish bool) (model.Video, error) {
 	o.done += fmt.Sprint("publish ", id, " ", publish)
 	return model.Video{}, nil

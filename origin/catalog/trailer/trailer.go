@@ -19,6 +19,8 @@ import (
 
 // Catalog reads videos; *catalog.Catalog implements it.
 type Catalog interface {
+	// Has also finds a video in the trash.
+	Has(id model.VideoID) bool
 	Get(ctx context.Context, id model.VideoID) (model.Video, error)
 	Openings() ([]catalog.Opening, error)
 	Feed() *catalog.Feed
@@ -30,6 +32,7 @@ type Videos interface {
 	SetPublish(ctx context.Context, id model.VideoID, publish bool) (model.Video, error)
 	SetSites(ctx context.Context, id model.VideoID, sites []model.Site) (model.Video, error)
 	Delete(ctx context.Context, id model.VideoID) error
+	MoveToTrash(ctx context.Context, id model.VideoID) error
 }
 
 // Series reads and changes series; *series.Service implements it.

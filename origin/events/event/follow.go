@@ -2,6 +2,7 @@ package event
 
 import (
 	"context"
+	"encoding/json"
 	"slices"
 	"time"
 
@@ -56,11 +57,17 @@ func (s *Stream) move(ctx context.Context, from Source) (int, error) {
 		return 0, err
 	}
 	for _, e := range events {
-		if e.Type == model.VideoDeleted && s.cfg.Counts != nil {
+		if isDeletedForGood(e) && s.cfg.Counts != nil {
 			if err := s.cfg.Counts.Erase(e.Video); err != nil {
 				return 0, err
 			}
 		}
 	}
 	return len(events), from.DropEvents(events)
+}
+
+func isDeletedForGood(e model.Event) bool {
+	var data struct{ Restorable bool }
+	_ = json.Unmarshal(e.Data, &data) // an event may have none
+	return e.Type == model.VideoDeleted && !data.Restorable
 }

@@ -34,8 +34,13 @@ func (p *Pipeline) EndUploads(ctx context.Context, id model.VideoID) error {
 	return p.Uploads.RemoveAll(ctx, id)
 }
 
-// Remove removes everything that is stored for a deleted video. A part that fails does not hold up the others.
+// Remove removes everything that is stored for a deleted video, unless that is in the trash. A part that fails does not
+// hold up the others.
 func (p *Pipeline) Remove(ctx context.Context, v model.Video) error {
+	if p.Catalog.Has(v.ID) {
+		return nil
+	}
+
 	uploads, chunks := p.EndUploads(ctx, v.ID), errors.Join(removeChunks(p.chunks(v.ID)), removeChunks(p.av1Chunks(v)))
 	_, content := p.removeContent(ctx, v.ID)
 	return errors.Join(uploads, chunks, content)
@@ -52,9 +57,6 @@ func (p *Pipeline) removeContent(ctx context.Context, id model.VideoID) (blobs i
 
 // removeLate follows a step that writes. If the video was deleted meanwhile, the step may have written after Remove.
 func (p *Pipeline) removeLate(ctx context.Context, id model.VideoID) {
-	if p.Catalog.Has(id) {
-		return
-	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), removeTimeout)
 	defer cancel()
 	if err := p.Remove(ctx, model.Video{ID: id}); err != nil {

@@ -38,6 +38,9 @@ import (
 
 // Catalog reads videos, NotFound for a deleted one; *catalog.Catalog implements it.
 type Catalog interface {
+	Trash() []catalog.Deleted
+	// Stored is Get, but also finds a video in the trash.
+	Stored(ctx context.Context, id model.VideoID) (model.Video, error)
 	Get(ctx context.Context, id model.VideoID) (model.Video, error)
 	Has(id model.VideoID) bool
 	List(ctx context.Context, q catalog.ListQuery) (catalog.Page, error)

@@ -23,6 +23,7 @@ import (
 // origin has the video "a" in its catalog and records what is deleted.
 type origin struct {
 	pipeline.Store // methods that the tests do not call
+	trash          []catalog.Deleted
 	pipeline.Keys
 	owners    []model.VideoID
 	haveKey   bool
@@ -45,6 +46,11 @@ func (o *origin) Get(_ context.Context, id model.VideoID) (model.Video, error) {
 	}
 	return model.Video{ID: id, Manifest: &model.Manifest{KeyWindows: 1}}, nil
 }
+func (o *origin) Stored(ctx context.Context, id model.VideoID) (model.Video, error) {
+	return o.Get(ctx, id)
+}
+func (o *origin) Trash() []catalog.Deleted { return o.trash }
+
 func (o *origin) Has(id model.VideoID) bool {
 	_, err := o.Get(context.Background(), id)
 	return err == nil

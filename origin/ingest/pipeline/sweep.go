@@ -29,6 +29,7 @@ type Sweeper struct {
 	Pipeline *Pipeline
 	Videos   interface {
 		Delete(ctx context.Context, id model.VideoID) error
+		Purge(ctx context.Context, id model.VideoID) error
 		UploadCompleted(ctx context.Context, id model.VideoID, upload string) (model.Video, error)
 		UploadEnded(ctx context.Context, id model.VideoID, upload string) (model.Video, error)
 	}
@@ -49,7 +50,26 @@ func (s *Sweeper) Run(ctx context.Context) error {
 			return nil
 		case <-tick.C:
 		}
+
+		// Not at the start, when a machine's clock may not have been set yet.
+		if err := s.ExpireTrash(ctx, time.Now()); err != nil && ctx.Err() == nil {
+			s.Pipeline.Log.Warn("expired videos not removed from the trash yet", zap.Error(err))
+		}
 	}
+}
+
+// ExpireTrash deletes the videos for good whose time in the trash is over.
+func (s *Sweeper) ExpireTrash(ctx context.Context, now time.Time) (failed error) {
+	if s.Paused != nil && s.Paused() {
+		return nil
+	}
+
+	for _, d := range s.Pipeline.Catalog.Trash() {
+		if now.After(d.ExpiresAt) {
+			failed = errors.Join(failed, s.Videos.Purge(ctx, d.ID))
+		}
+	}
+	return failed
 }
 
 // Sweep does one round of Run. It leaves alone what belongs to a video that cannot be read.
@@ -109,9 +129,9 @@ func (s *Sweeper) sweepVideos(ctx context.Context) error {
 	}
 }
 
-// video returns a video, or the zero value if there is none.
+// video returns a video, also from the trash, or the zero value if there is none.
 func (s *Sweeper) video(ctx context.Context, id model.VideoID) (model.Video, error) {
-	v, err := s.Pipeline.Catalog.Get(ctx, id)
+	v, err := s.Pipeline.Catalog.Stored(ctx, id)
 	if err != nil && fault.KindOf(err) == fault.NotFound {
 		return model.Video{}, nil
 	}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/ingest/pipeline"
 	"github.com/streamgate/streamgate/origin/ingest/upload"
 	"github.com/streamgate/streamgate/origin/media/encode"
@@ -20,6 +21,11 @@ type actors struct{ *origin }
 
 func (a actors) Delete(_ context.Context, id model.VideoID) error {
 	a.removed = append(a.removed, "video "+string(id))
+	return nil
+}
+
+func (a actors) Purge(_ context.Context, id model.VideoID) error {
+	a.removed = append(a.removed, "deleted video "+string(id))
 	return nil
 }
 
@@ -83,6 +89,17 @@ func TestSweepRemovesWhatNoVideoNeeds(t *testing.T) {
 				t.Errorf("chunks kept: %v, want %v", !c.chunks, c.chunks)
 			}
 		})
+	}
+}
+
+func TestTheTrashExpiresUnlessTheCatalogMayBeBehind(t *testing.T) {
+	now := time.Now()
+	for paused, want := range map[bool][]string{false: {"deleted video old"}, true: nil} {
+		o := &origin{trash: []catalog.Deleted{{ID: "old", ExpiresAt: now.Add(-time.Second)}, {ID: "new", ExpiresAt: now.Add(time.Second)}}}
+		sweeper := pipeline.Sweeper{Pipeline: build(t, o), Videos: actors{o}, Paused: func() bool { return paused }}
+		if err := sweeper.ExpireTrash(t.Context(), now); err != nil || !slices.Equal(o.removed, want) {
+			t.Errorf("paused %v: removed %q, %v", paused, o.removed, err)
+		}
 	}
 }
 

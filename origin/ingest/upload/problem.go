@@ -71,12 +71,12 @@ func errGone(why string) error {
 
 func errQuota(quota, used int64) error {
 	return refuse(http.StatusForbidden, "quota-exceeded", "Upload-Length", fmt.Sprintf(
-		"your uploads use %d of %d bytes: wait until their videos are packaged, or ask the operator to raise origin.quota_bytes", used, quota))
+		"your uploads use %d of %d bytes: empty the trash, wait until their videos are packaged, or ask the operator to raise origin.quota_bytes", used, quota))
 }
 
 func errNoSpace(size int64) error {
 	return refuse(http.StatusInsufficientStorage, "insufficient-storage", "Upload-Length", fmt.Sprintf(
-		"this origin's disk has no space for %d bytes: ask its operator", size))
+		"this origin's disk has no space for %d bytes: empty the trash, or ask its operator", size))
 }
 
 func errVersion() error {

@@ -100,16 +100,24 @@ func (r *Registry) edit(ctx context.Context, stored catalog.StoredOffer, edit fu
 		return err
 	}
 
+	if stored.IsDeleted {
+		return r.cfg.Catalog.SetDeletedOffer(stored.Video, edited(stored.Offer, edit))
+	}
+
 	v, err := r.cfg.Videos.Get(ctx, stored.Video)
 	if err != nil || v.Offer == nil {
 		return err
 	}
-	next := &model.Offer{URL: v.Offer.URL, Words: v.Offer.Words, Sales: v.Offer.Sales}
+	_, err = r.cfg.Videos.SetOffer(ctx, v.ID, edited(*v.Offer, edit))
+	return err
+}
+
+// edited returns nil if nothing is left of a video's offer.
+func edited(o model.Offer, edit func(*model.Offer)) *model.Offer {
+	next := &model.Offer{URL: o.URL, Words: o.Words, Sales: o.Sales}
 	edit(next)
 	if next.IsZero() {
-		next = nil
+		return nil
 	}
-
-	_, err = r.cfg.Videos.SetOffer(ctx, v.ID, next)
-	return err
+	return next
 }

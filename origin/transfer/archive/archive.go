@@ -89,6 +89,8 @@ func (a creatorDetails) applyTo(v *model.Video) {
 
 // Catalog stores videos; *catalog.Catalog implements it.
 type Catalog interface {
+	// Has also finds a video in the trash.
+	Has(id model.VideoID) bool
 	Create(ctx context.Context, v model.Video) (model.Video, error)
 	Get(ctx context.Context, id model.VideoID) (model.Video, error)
 	Viewers(ctx context.Context, video model.VideoID, take func([]model.Wallet) error) error

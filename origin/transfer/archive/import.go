@@ -189,6 +189,8 @@ func (r *importer) settle(ctx context.Context, creator string) (out Imported, er
 		return r.finish(ctx, was)
 	case fault.KindOf(err) != fault.NotFound:
 		return out, err
+	case r.cat.Has(m.Video):
+		return out, fault.New(op, fault.Conflict, "video %s is in the trash: restore it, or delete it permanently first", m.Video)
 	}
 	made := false
 	defer func() {

@@ -20,6 +20,7 @@ var buckets = map[string]bool{
 	"catalog_audit": ofOrigin, "catalog_captions": ofOrigin, "catalog_closed": ofOrigin, "catalog_closings": ofOrigin,
 	"catalog_events": ofOrigin, "catalog_feed": ofOrigin, "catalog_manifests": ofOrigin, "catalog_nonces": ofOrigin,
 	"catalog_offers": ofOrigin, "catalog_storefront": ofOrigin, "catalog_viewers": ofOrigin,
+	"catalog_trash": ofOrigin, "catalog_trash_videos": ofOrigin,
 	"catalog_order": ofOrigin, "catalog_posters": ofOrigin, "catalog_replies": ofOrigin, "catalog_series": ofOrigin,
 	"catalog_signed_out": ofOrigin, "catalog_sites": ofOrigin, "catalog_videos": ofOrigin, "catalog_vouchers": ofOrigin,
 	contentBucket: ofOrigin, // of origins with a database of their own and a bucket

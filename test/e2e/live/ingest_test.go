@@ -63,6 +63,13 @@ func TestOnlyASilentEncoderIsReplaced(t *testing.T) {
 
 	noError(t, s.Creator(t).Call(t.Context(), "DELETE", "/v1/videos/"+string(s.show.ID), nil, nil))
 	wait.Until(t, "deleting the video stops its encoder", func() bool { return last.Crashed() != nil })
+
+	var restored model.Video
+	noError(t, s.Creator(t).Call(t.Context(), "POST", "/v1/videos/"+string(s.show.ID)+":restore", nil, &restored))
+	noError(t, s.Creator(t).Call(t.Context(), "POST", "/v1/videos/"+string(s.show.ID)+":publish", nil, nil))
+	if p := s.decode(s.open("").HLS); restored.Show.State != model.ShowEnded || p.pictures < 50 {
+		t.Errorf("the restored show %+v has the recording %+v", restored.Show, p)
+	}
 }
 
 func TestAShowEndsIfItsEncoderStaysAway(t *testing.T) {

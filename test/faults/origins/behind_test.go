@@ -219,7 +219,7 @@ func TestFailoverLosesTheLastCommits(t *testing.T) {
 				return nil
 			})
 			p.require(p.SetGate(ctx, gated, []byte(closedGate)))
-			p.require(p.Creator(t).Call(ctx, "DELETE", "/v1/videos/"+string(deleted), nil, nil))
+			p.require(p.Creator(t).Call(ctx, "DELETE", "/v1/videos/"+string(deleted)+"?permanently=true", nil, nil))
 			lost := p.add()
 			p.agree(map[model.VideoID]int{gated: signIn, deleted: gone, lost: plays})
 			blocks := p.blocks()

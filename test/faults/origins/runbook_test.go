@@ -67,7 +67,7 @@ func TestStaleCopyIsRefusedUntilItIsAdopted(t *testing.T) {
 	p := startPair(t, server, server.URL)
 	old, deleted := p.add(), p.add()
 	p.shell(`pg_dump --format custom --file streamgate.dump "$URL"`, "URL="+server.URL)
-	p.require(p.Creator(t).Call(t.Context(), "DELETE", "/v1/videos/"+string(deleted), nil, nil))
+	p.require(p.Creator(t).Call(t.Context(), "DELETE", "/v1/videos/"+string(deleted)+"?permanently=true", nil, nil))
 	p.require(p.SetGate(t.Context(), old, []byte(closedGate)))
 	p.logs(p.origins[0], "change made")
 	newer, blocks := p.add(), p.blocks()

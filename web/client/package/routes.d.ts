@@ -59,6 +59,7 @@ export type Name =
   | 'downloadVideo'
   | 'drainNode'
   | 'dropPreviousFiles'
+  | 'emptyTrash'
   | 'endCardSale'
   | 'endGrant'
   | 'endKey'
@@ -159,6 +160,7 @@ export type Name =
   | 'listTokenHistory'
   | 'listTokens'
   | 'listTransfers'
+  | 'listTrash'
   | 'listVideos'
   | 'listViewerLinks'
   | 'listWebhooks'
@@ -220,6 +222,7 @@ export type Name =
   | 'resendDelivery'
   | 'resetPoster'
   | 'resetStreamKey'
+  | 'restoreVideo'
   | 'retryChecks'
   | 'retryPasses'
   | 'revokeGrants'
@@ -315,6 +318,7 @@ export interface Lists {
   listTokenHistory: 'history';
   listTokens: 'tokens';
   listTransfers: 'transfers';
+  listTrash: 'videos';
   listVideos: 'videos';
   listViewerLinks: 'links';
   listWebhooks: 'webhooks';

@@ -2627,12 +2627,50 @@ export interface paths {
         get: operations["getVideo"];
         put?: never;
         post?: never;
-        /** Delete a video and all its content */
+        /**
+         * Move a video to the trash
+         * @description Its sessions end at once. It can be restored for 30 days, and keeps its storage until then. A running show ends first. An unfinished upload and a replacement are given up. A test key always deletes permanently.
+         */
         delete: operations["deleteVideo"];
         options?: never;
         head?: never;
         /** Change what you say about a video. Only the given fields change; null resets one */
         patch: operations["renameVideo"];
+        trace?: never;
+    };
+    "/v1/videos/{video}:restore": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Bring a video back from the trash as a draft, with its id, gate, captions and trailer */
+        post: operations["restoreVideo"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/trash": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the videos in the trash, the latest deletion first */
+        get: operations["listTrash"];
+        put?: never;
+        post?: never;
+        /** Delete all videos in the trash permanently */
+        delete: operations["emptyTrash"];
+        options?: never;
+        head?: never;
+        patch?: never;
         trace?: never;
     };
     "/v1/videos/{video}:publish": {
@@ -4938,6 +4976,7 @@ export interface components {
             gate?: components["schemas"]["Gate"];
             publish?: boolean;
         };
+        RestoreVideoRequest: Record<string, unknown>;
         PublishVideoRequest: Record<string, unknown>;
         UnpublishVideoRequest: Record<string, unknown>;
         DropPreviousFilesRequest: Record<string, unknown>;
@@ -8415,6 +8454,26 @@ export interface components {
                 problem?: components["schemas"]["Problem"];
             }[];
             warnings?: components["schemas"]["Warning"][];
+        };
+        /** @description A page of the trash. */
+        ListTrashResponse: {
+            videos: components["schemas"]["DeletedVideo"][];
+            /** @description Missing on the last page. */
+            next_page_token?: string;
+        };
+        /** @description A video in the trash. */
+        DeletedVideo: {
+            id: components["schemas"]["VideoID"];
+            title: string;
+            /** Format: date-time */
+            deleted_at: string;
+            /**
+             * Format: date-time
+             * @description When it is deleted permanently.
+             */
+            expires_at: string;
+            /** @description The video from which this trailer was made. Restoring that restores this one too. */
+            trailer_of?: components["schemas"]["VideoID"];
         };
         /** @description The earlier files of a video, at most 8. */
         ListEarlierFilesResponse: {
@@ -14381,7 +14440,10 @@ export interface operations {
     };
     deleteVideo: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Delete the video and all its content now, also if it is in the trash. This cannot be undone. */
+                permanently?: boolean;
+            };
             header?: {
                 /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
@@ -14431,6 +14493,82 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["Video"];
                 };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    restoreVideo: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                video: components["schemas"]["VideoID"];
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["RestoreVideoRequest"];
+            };
+        };
+        responses: {
+            /** @description A video, from its upload on. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Video"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    listTrash: {
+        parameters: {
+            query?: {
+                page_size?: components["schemas"]["PageSize"];
+                page_token?: components["schemas"]["PageToken"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of the trash. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ListTrashResponse"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    emptyTrash: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             default: components["responses"]["Problem"];
         };

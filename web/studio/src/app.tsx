@@ -28,6 +28,7 @@ addEventListener('hashchange', () => codeInAddress() && location.reload());
 // The library and the first steps come with the frame. Each other page is a script of its own.
 const Overview = lazy('overview', async () => (await import('./overview/page')).Overview);
 const VideoPage = lazy('video', async () => (await import('./video/page')).VideoPage);
+const Trash = lazy('trash', async () => (await import('./library/trash')).Trash);
 const NewShow = lazy('show', async () => (await import('./live/create')).NewShow);
 const SeriesPage = lazy('series', async () => (await import('./series/page')).SeriesPage);
 const Courses = lazy('courses', async () => (await import('./course/list')).Courses);
@@ -137,6 +138,8 @@ function page(me: Me, first: string, id: string, part: string): ComponentChildre
       return <Overview />;
     case 'videos':
       return <><SetupPrompt /><Library /></>;
+    case 'trash':
+      return <Trash />;
     case 'new':
       return <Steps key={id} id={id} />;
     case 'video':

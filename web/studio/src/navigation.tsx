@@ -28,6 +28,7 @@ const items = (): Item[] => [
   { name: t('Activity'), page: 'activity', scope: 'sessions:read', place: 'more' },
   { name: t('Regions'), page: 'regions', scope: 'nodes:read', place: 'more' },
   { name: t('People'), page: 'people', scope: 'people:read', place: 'more' },
+  { name: t('Trash'), page: 'trash', scope: 'videos:write', place: 'more' },
   { name: t('Status'), page: 'status', scope: 'videos:read', place: 'more' },
   { name: t('Setup'), page: 'setup', scope: 'videos:read', place: 'more', ownersOnly: true },
 ];

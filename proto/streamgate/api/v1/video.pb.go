@@ -2186,8 +2186,10 @@ func (x *UpdateVideoRequest) GetUpdateMask() *fieldmaskpb.FieldMask {
 }
 
 type DeleteVideoRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Video         string                 `protobuf:"bytes,1,opt,name=video,proto3" json:"video,omitempty"`
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Video string                 `protobuf:"bytes,1,opt,name=video,proto3" json:"video,omitempty"`
+	// Delete the video and all its content now, also if it is in the trash. This cannot be undone.
+	Permanently   bool `protobuf:"varint,2,opt,name=permanently,proto3" json:"permanently,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2229,6 +2231,278 @@ func (x *DeleteVideoRequest) GetVideo() string {
 	return ""
 }
 
+func (x *DeleteVideoRequest) GetPermanently() bool {
+	if x != nil {
+		return x.Permanently
+	}
+	return false
+}
+
+type RestoreVideoRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Video         string                 `protobuf:"bytes,1,opt,name=video,proto3" json:"video,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RestoreVideoRequest) Reset() {
+	*x = RestoreVideoRequest{}
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[22]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RestoreVideoRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RestoreVideoRequest) ProtoMessage() {}
+
+func (x *RestoreVideoRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[22]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RestoreVideoRequest.ProtoReflect.Descriptor instead.
+func (*RestoreVideoRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{22}
+}
+
+func (x *RestoreVideoRequest) GetVideo() string {
+	if x != nil {
+		return x.Video
+	}
+	return ""
+}
+
+type ListTrashRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	PageSize      int32                  `protobuf:"varint,1,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
+	PageToken     string                 `protobuf:"bytes,2,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListTrashRequest) Reset() {
+	*x = ListTrashRequest{}
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[23]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListTrashRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListTrashRequest) ProtoMessage() {}
+
+func (x *ListTrashRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[23]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListTrashRequest.ProtoReflect.Descriptor instead.
+func (*ListTrashRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{23}
+}
+
+func (x *ListTrashRequest) GetPageSize() int32 {
+	if x != nil {
+		return x.PageSize
+	}
+	return 0
+}
+
+func (x *ListTrashRequest) GetPageToken() string {
+	if x != nil {
+		return x.PageToken
+	}
+	return ""
+}
+
+// A page of the trash.
+type ListTrashResponse struct {
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	Videos []*DeletedVideo        `protobuf:"bytes,1,rep,name=videos,proto3" json:"videos,omitempty"`
+	// Missing on the last page.
+	NextPageToken *string `protobuf:"bytes,2,opt,name=next_page_token,json=nextPageToken,proto3,oneof" json:"next_page_token,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListTrashResponse) Reset() {
+	*x = ListTrashResponse{}
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[24]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListTrashResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListTrashResponse) ProtoMessage() {}
+
+func (x *ListTrashResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[24]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListTrashResponse.ProtoReflect.Descriptor instead.
+func (*ListTrashResponse) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{24}
+}
+
+func (x *ListTrashResponse) GetVideos() []*DeletedVideo {
+	if x != nil {
+		return x.Videos
+	}
+	return nil
+}
+
+func (x *ListTrashResponse) GetNextPageToken() string {
+	if x != nil && x.NextPageToken != nil {
+		return *x.NextPageToken
+	}
+	return ""
+}
+
+// A video in the trash.
+type DeletedVideo struct {
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	Id        string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	Title     string                 `protobuf:"bytes,2,opt,name=title,proto3" json:"title,omitempty"`
+	DeletedAt *timestamppb.Timestamp `protobuf:"bytes,3,opt,name=deleted_at,json=deletedAt,proto3" json:"deleted_at,omitempty"`
+	// When it is deleted permanently.
+	ExpiresAt *timestamppb.Timestamp `protobuf:"bytes,4,opt,name=expires_at,json=expiresAt,proto3" json:"expires_at,omitempty"`
+	// The video from which this trailer was made. Restoring that restores this one too.
+	TrailerOf     *string `protobuf:"bytes,5,opt,name=trailer_of,json=trailerOf,proto3,oneof" json:"trailer_of,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DeletedVideo) Reset() {
+	*x = DeletedVideo{}
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[25]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DeletedVideo) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DeletedVideo) ProtoMessage() {}
+
+func (x *DeletedVideo) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[25]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DeletedVideo.ProtoReflect.Descriptor instead.
+func (*DeletedVideo) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{25}
+}
+
+func (x *DeletedVideo) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *DeletedVideo) GetTitle() string {
+	if x != nil {
+		return x.Title
+	}
+	return ""
+}
+
+func (x *DeletedVideo) GetDeletedAt() *timestamppb.Timestamp {
+	if x != nil {
+		return x.DeletedAt
+	}
+	return nil
+}
+
+func (x *DeletedVideo) GetExpiresAt() *timestamppb.Timestamp {
+	if x != nil {
+		return x.ExpiresAt
+	}
+	return nil
+}
+
+func (x *DeletedVideo) GetTrailerOf() string {
+	if x != nil && x.TrailerOf != nil {
+		return *x.TrailerOf
+	}
+	return ""
+}
+
+type EmptyTrashRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *EmptyTrashRequest) Reset() {
+	*x = EmptyTrashRequest{}
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[26]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *EmptyTrashRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*EmptyTrashRequest) ProtoMessage() {}
+
+func (x *EmptyTrashRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[26]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use EmptyTrashRequest.ProtoReflect.Descriptor instead.
+func (*EmptyTrashRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{26}
+}
+
 type PublishVideoRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Video         string                 `protobuf:"bytes,1,opt,name=video,proto3" json:"video,omitempty"`
@@ -2238,7 +2512,7 @@ type PublishVideoRequest struct {
 
 func (x *PublishVideoRequest) Reset() {
 	*x = PublishVideoRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[22]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2250,7 +2524,7 @@ func (x *PublishVideoRequest) String() string {
 func (*PublishVideoRequest) ProtoMessage() {}
 
 func (x *PublishVideoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[22]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2263,7 +2537,7 @@ func (x *PublishVideoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PublishVideoRequest.ProtoReflect.Descriptor instead.
 func (*PublishVideoRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{22}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *PublishVideoRequest) GetVideo() string {
@@ -2282,7 +2556,7 @@ type UnpublishVideoRequest struct {
 
 func (x *UnpublishVideoRequest) Reset() {
 	*x = UnpublishVideoRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[23]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2294,7 +2568,7 @@ func (x *UnpublishVideoRequest) String() string {
 func (*UnpublishVideoRequest) ProtoMessage() {}
 
 func (x *UnpublishVideoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[23]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2307,7 +2581,7 @@ func (x *UnpublishVideoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnpublishVideoRequest.ProtoReflect.Descriptor instead.
 func (*UnpublishVideoRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{23}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *UnpublishVideoRequest) GetVideo() string {
@@ -2326,7 +2600,7 @@ type DropPreviousFilesRequest struct {
 
 func (x *DropPreviousFilesRequest) Reset() {
 	*x = DropPreviousFilesRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[24]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2338,7 +2612,7 @@ func (x *DropPreviousFilesRequest) String() string {
 func (*DropPreviousFilesRequest) ProtoMessage() {}
 
 func (x *DropPreviousFilesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[24]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2351,7 +2625,7 @@ func (x *DropPreviousFilesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DropPreviousFilesRequest.ProtoReflect.Descriptor instead.
 func (*DropPreviousFilesRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{24}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *DropPreviousFilesRequest) GetVideo() string {
@@ -2371,7 +2645,7 @@ type ListEarlierFilesRequest struct {
 
 func (x *ListEarlierFilesRequest) Reset() {
 	*x = ListEarlierFilesRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[25]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2383,7 +2657,7 @@ func (x *ListEarlierFilesRequest) String() string {
 func (*ListEarlierFilesRequest) ProtoMessage() {}
 
 func (x *ListEarlierFilesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[25]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2396,7 +2670,7 @@ func (x *ListEarlierFilesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListEarlierFilesRequest.ProtoReflect.Descriptor instead.
 func (*ListEarlierFilesRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{25}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *ListEarlierFilesRequest) GetVideo() string {
@@ -2423,7 +2697,7 @@ type ListEarlierFilesResponse struct {
 
 func (x *ListEarlierFilesResponse) Reset() {
 	*x = ListEarlierFilesResponse{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[26]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2435,7 +2709,7 @@ func (x *ListEarlierFilesResponse) String() string {
 func (*ListEarlierFilesResponse) ProtoMessage() {}
 
 func (x *ListEarlierFilesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[26]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2448,7 +2722,7 @@ func (x *ListEarlierFilesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListEarlierFilesResponse.ProtoReflect.Descriptor instead.
 func (*ListEarlierFilesResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{26}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *ListEarlierFilesResponse) GetFiles() []*EarlierFile {
@@ -2473,7 +2747,7 @@ type UndoFileChangeRequest struct {
 
 func (x *UndoFileChangeRequest) Reset() {
 	*x = UndoFileChangeRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[27]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2485,7 +2759,7 @@ func (x *UndoFileChangeRequest) String() string {
 func (*UndoFileChangeRequest) ProtoMessage() {}
 
 func (x *UndoFileChangeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[27]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2498,7 +2772,7 @@ func (x *UndoFileChangeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UndoFileChangeRequest.ProtoReflect.Descriptor instead.
 func (*UndoFileChangeRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{27}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *UndoFileChangeRequest) GetVideo() string {
@@ -2540,7 +2814,7 @@ type KeepFileRequest struct {
 
 func (x *KeepFileRequest) Reset() {
 	*x = KeepFileRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[28]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2552,7 +2826,7 @@ func (x *KeepFileRequest) String() string {
 func (*KeepFileRequest) ProtoMessage() {}
 
 func (x *KeepFileRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[28]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2565,7 +2839,7 @@ func (x *KeepFileRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeepFileRequest.ProtoReflect.Descriptor instead.
 func (*KeepFileRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{28}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *KeepFileRequest) GetVideo() string {
@@ -2593,7 +2867,7 @@ type ReleaseFileRequest struct {
 
 func (x *ReleaseFileRequest) Reset() {
 	*x = ReleaseFileRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[29]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2605,7 +2879,7 @@ func (x *ReleaseFileRequest) String() string {
 func (*ReleaseFileRequest) ProtoMessage() {}
 
 func (x *ReleaseFileRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[29]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2618,7 +2892,7 @@ func (x *ReleaseFileRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReleaseFileRequest.ProtoReflect.Descriptor instead.
 func (*ReleaseFileRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{29}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *ReleaseFileRequest) GetVideo() string {
@@ -2654,7 +2928,7 @@ type TrimVideoRequest struct {
 
 func (x *TrimVideoRequest) Reset() {
 	*x = TrimVideoRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[30]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2666,7 +2940,7 @@ func (x *TrimVideoRequest) String() string {
 func (*TrimVideoRequest) ProtoMessage() {}
 
 func (x *TrimVideoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[30]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2679,7 +2953,7 @@ func (x *TrimVideoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrimVideoRequest.ProtoReflect.Descriptor instead.
 func (*TrimVideoRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{30}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *TrimVideoRequest) GetVideo() string {
@@ -2735,7 +3009,7 @@ type ClipVideoRequest struct {
 
 func (x *ClipVideoRequest) Reset() {
 	*x = ClipVideoRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[31]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2747,7 +3021,7 @@ func (x *ClipVideoRequest) String() string {
 func (*ClipVideoRequest) ProtoMessage() {}
 
 func (x *ClipVideoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[31]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2760,7 +3034,7 @@ func (x *ClipVideoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ClipVideoRequest.ProtoReflect.Descriptor instead.
 func (*ClipVideoRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{31}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *ClipVideoRequest) GetVideo() string {
@@ -2809,7 +3083,7 @@ type MakeTrailerRequest struct {
 
 func (x *MakeTrailerRequest) Reset() {
 	*x = MakeTrailerRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[32]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2821,7 +3095,7 @@ func (x *MakeTrailerRequest) String() string {
 func (*MakeTrailerRequest) ProtoMessage() {}
 
 func (x *MakeTrailerRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[32]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2834,7 +3108,7 @@ func (x *MakeTrailerRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MakeTrailerRequest.ProtoReflect.Descriptor instead.
 func (*MakeTrailerRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{32}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *MakeTrailerRequest) GetVideo() string {
@@ -2863,7 +3137,7 @@ type ReplaceFileRequest struct {
 
 func (x *ReplaceFileRequest) Reset() {
 	*x = ReplaceFileRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[33]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2875,7 +3149,7 @@ func (x *ReplaceFileRequest) String() string {
 func (*ReplaceFileRequest) ProtoMessage() {}
 
 func (x *ReplaceFileRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[33]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2888,7 +3162,7 @@ func (x *ReplaceFileRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReplaceFileRequest.ProtoReflect.Descriptor instead.
 func (*ReplaceFileRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{33}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *ReplaceFileRequest) GetVideo() string {
@@ -2920,7 +3194,7 @@ type ReplaceFileResponse struct {
 
 func (x *ReplaceFileResponse) Reset() {
 	*x = ReplaceFileResponse{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[34]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2932,7 +3206,7 @@ func (x *ReplaceFileResponse) String() string {
 func (*ReplaceFileResponse) ProtoMessage() {}
 
 func (x *ReplaceFileResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[34]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2945,7 +3219,7 @@ func (x *ReplaceFileResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReplaceFileResponse.ProtoReflect.Descriptor instead.
 func (*ReplaceFileResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{34}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *ReplaceFileResponse) GetVideo() string {
@@ -2979,7 +3253,7 @@ type GetProgressRequest struct {
 
 func (x *GetProgressRequest) Reset() {
 	*x = GetProgressRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[35]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2991,7 +3265,7 @@ func (x *GetProgressRequest) String() string {
 func (*GetProgressRequest) ProtoMessage() {}
 
 func (x *GetProgressRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[35]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3004,7 +3278,7 @@ func (x *GetProgressRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetProgressRequest.ProtoReflect.Descriptor instead.
 func (*GetProgressRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{35}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *GetProgressRequest) GetVideo() string {
@@ -3030,7 +3304,7 @@ type WatchProgressRequest struct {
 
 func (x *WatchProgressRequest) Reset() {
 	*x = WatchProgressRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[36]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3042,7 +3316,7 @@ func (x *WatchProgressRequest) String() string {
 func (*WatchProgressRequest) ProtoMessage() {}
 
 func (x *WatchProgressRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[36]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3055,7 +3329,7 @@ func (x *WatchProgressRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchProgressRequest.ProtoReflect.Descriptor instead.
 func (*WatchProgressRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{36}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *WatchProgressRequest) GetVideo() string {
@@ -3084,7 +3358,7 @@ type Progress struct {
 
 func (x *Progress) Reset() {
 	*x = Progress{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[37]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3096,7 +3370,7 @@ func (x *Progress) String() string {
 func (*Progress) ProtoMessage() {}
 
 func (x *Progress) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[37]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3109,7 +3383,7 @@ func (x *Progress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Progress.ProtoReflect.Descriptor instead.
 func (*Progress) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{37}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *Progress) GetVideo() string {
@@ -3172,7 +3446,7 @@ type ListJobsRequest struct {
 
 func (x *ListJobsRequest) Reset() {
 	*x = ListJobsRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[38]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3184,7 +3458,7 @@ func (x *ListJobsRequest) String() string {
 func (*ListJobsRequest) ProtoMessage() {}
 
 func (x *ListJobsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[38]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3197,7 +3471,7 @@ func (x *ListJobsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListJobsRequest.ProtoReflect.Descriptor instead.
 func (*ListJobsRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{38}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *ListJobsRequest) GetPageSize() int32 {
@@ -3233,7 +3507,7 @@ type ListJobsResponse struct {
 
 func (x *ListJobsResponse) Reset() {
 	*x = ListJobsResponse{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[39]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3245,7 +3519,7 @@ func (x *ListJobsResponse) String() string {
 func (*ListJobsResponse) ProtoMessage() {}
 
 func (x *ListJobsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[39]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3258,7 +3532,7 @@ func (x *ListJobsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListJobsResponse.ProtoReflect.Descriptor instead.
 func (*ListJobsResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{39}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *ListJobsResponse) GetJobs() []*Job {
@@ -3297,7 +3571,7 @@ type Job struct {
 
 func (x *Job) Reset() {
 	*x = Job{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[40]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3309,7 +3583,7 @@ func (x *Job) String() string {
 func (*Job) ProtoMessage() {}
 
 func (x *Job) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[40]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3322,7 +3596,7 @@ func (x *Job) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Job.ProtoReflect.Descriptor instead.
 func (*Job) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{40}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Job) GetVideo() string {
@@ -3409,7 +3683,7 @@ type RunningChunk struct {
 
 func (x *RunningChunk) Reset() {
 	*x = RunningChunk{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[41]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3421,7 +3695,7 @@ func (x *RunningChunk) String() string {
 func (*RunningChunk) ProtoMessage() {}
 
 func (x *RunningChunk) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[41]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3434,7 +3708,7 @@ func (x *RunningChunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RunningChunk.ProtoReflect.Descriptor instead.
 func (*RunningChunk) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{41}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *RunningChunk) GetChunk() int32 {
@@ -3470,7 +3744,7 @@ type StartPreviewRequest struct {
 
 func (x *StartPreviewRequest) Reset() {
 	*x = StartPreviewRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[42]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3482,7 +3756,7 @@ func (x *StartPreviewRequest) String() string {
 func (*StartPreviewRequest) ProtoMessage() {}
 
 func (x *StartPreviewRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[42]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3495,7 +3769,7 @@ func (x *StartPreviewRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StartPreviewRequest.ProtoReflect.Descriptor instead.
 func (*StartPreviewRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{42}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *StartPreviewRequest) GetVideo() string {
@@ -3524,7 +3798,7 @@ type Preview struct {
 
 func (x *Preview) Reset() {
 	*x = Preview{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[43]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3536,7 +3810,7 @@ func (x *Preview) String() string {
 func (*Preview) ProtoMessage() {}
 
 func (x *Preview) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[43]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3549,7 +3823,7 @@ func (x *Preview) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Preview.ProtoReflect.Descriptor instead.
 func (*Preview) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{43}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Preview) GetUrl() string {
@@ -3583,7 +3857,7 @@ type BatchUpdateVideosResponse_Result struct {
 
 func (x *BatchUpdateVideosResponse_Result) Reset() {
 	*x = BatchUpdateVideosResponse_Result{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[48]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3595,7 +3869,7 @@ func (x *BatchUpdateVideosResponse_Result) String() string {
 func (*BatchUpdateVideosResponse_Result) ProtoMessage() {}
 
 func (x *BatchUpdateVideosResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[48]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3949,10 +4223,38 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\vupdate_mask\x18\x03 \x01(\v2\x1a.google.protobuf.FieldMaskB\x10\x8a\xe7\x18\f\n" +
 	"\n" +
 	"UpdateMaskR\n" +
-	"updateMask\"9\n" +
+	"updateMask\"[\n" +
 	"\x12DeleteVideoRequest\x12#\n" +
 	"\x05video\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
-	"\aVideoIDR\x05video\":\n" +
+	"\aVideoIDR\x05video\x12 \n" +
+	"\vpermanently\x18\x02 \x01(\bR\vpermanently\":\n" +
+	"\x13RestoreVideoRequest\x12#\n" +
+	"\x05video\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aVideoIDR\x05video\"o\n" +
+	"\x10ListTrashRequest\x12+\n" +
+	"\tpage_size\x18\x01 \x01(\x05B\x0e\x8a\xe7\x18\n" +
+	"\n" +
+	"\bPageSizeR\bpageSize\x12.\n" +
+	"\n" +
+	"page_token\x18\x02 \x01(\tB\x0f\x8a\xe7\x18\v\n" +
+	"\tPageTokenR\tpageToken\"\x8d\x01\n" +
+	"\x11ListTrashResponse\x127\n" +
+	"\x06videos\x18\x01 \x03(\v2\x1f.streamgate.api.v1.DeletedVideoR\x06videos\x12+\n" +
+	"\x0fnext_page_token\x18\x02 \x01(\tH\x00R\rnextPageToken\x88\x01\x01B\x12\n" +
+	"\x10_next_page_token\"\xfb\x01\n" +
+	"\fDeletedVideo\x12\x1d\n" +
+	"\x02id\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aVideoIDR\x02id\x12\x14\n" +
+	"\x05title\x18\x02 \x01(\tR\x05title\x129\n" +
+	"\n" +
+	"deleted_at\x18\x03 \x01(\v2\x1a.google.protobuf.TimestampR\tdeletedAt\x129\n" +
+	"\n" +
+	"expires_at\x18\x04 \x01(\v2\x1a.google.protobuf.TimestampR\texpiresAt\x121\n" +
+	"\n" +
+	"trailer_of\x18\x05 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aVideoIDH\x00R\ttrailerOf\x88\x01\x01B\r\n" +
+	"\v_trailer_of\"\x13\n" +
+	"\x11EmptyTrashRequest\":\n" +
 	"\x13PublishVideoRequest\x12#\n" +
 	"\x05video\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aVideoIDR\x05video\"<\n" +
@@ -4082,7 +4384,7 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\x03url\x18\x01 \x01(\tR\x03url\x129\n" +
 	"\n" +
 	"expires_at\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampR\texpiresAt\x12\x0e\n" +
-	"\x02id\x18\x03 \x01(\tR\x02id2\xfe\x14\n" +
+	"\x02id\x18\x03 \x01(\tR\x02id2\xc1\x17\n" +
 	"\fVideoService\x12m\n" +
 	"\n" +
 	"ListVideos\x12$.streamgate.api.v1.ListVideosRequest\x1a%.streamgate.api.v1.ListVideosResponse\"\x12\x82\xd3\xe4\x93\x02\f\x12\n" +
@@ -4094,6 +4396,10 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\bGetVideo\x12\".streamgate.api.v1.GetVideoRequest\x1a\x18.streamgate.api.v1.Video\"\x1a\x82\xd3\xe4\x93\x02\x14\x12\x12/v1/videos/{video}\x12\x84\x01\n" +
 	"\vUpdateVideo\x12%.streamgate.api.v1.UpdateVideoRequest\x1a\x18.streamgate.api.v1.Video\"4\x8a\xe7\x18\r\x1a\vrenameVideo\x82\xd3\xe4\x93\x02\x1d:\achanges2\x12/v1/videos/{video}\x12h\n" +
 	"\vDeleteVideo\x12%.streamgate.api.v1.DeleteVideoRequest\x1a\x16.google.protobuf.Empty\"\x1a\x82\xd3\xe4\x93\x02\x14*\x12/v1/videos/{video}\x12w\n" +
+	"\fRestoreVideo\x12&.streamgate.api.v1.RestoreVideoRequest\x1a\x18.streamgate.api.v1.Video\"%\x82\xd3\xe4\x93\x02\x1f:\x01*\"\x1a/v1/videos/{video}:restore\x12i\n" +
+	"\tListTrash\x12#.streamgate.api.v1.ListTrashRequest\x1a$.streamgate.api.v1.ListTrashResponse\"\x11\x82\xd3\xe4\x93\x02\v\x12\t/v1/trash\x12]\n" +
+	"\n" +
+	"EmptyTrash\x12$.streamgate.api.v1.EmptyTrashRequest\x1a\x16.google.protobuf.Empty\"\x11\x82\xd3\xe4\x93\x02\v*\t/v1/trash\x12w\n" +
 	"\fPublishVideo\x12&.streamgate.api.v1.PublishVideoRequest\x1a\x18.streamgate.api.v1.Video\"%\x82\xd3\xe4\x93\x02\x1f:\x01*\"\x1a/v1/videos/{video}:publish\x12}\n" +
 	"\x0eUnpublishVideo\x12(.streamgate.api.v1.UnpublishVideoRequest\x1a\x18.streamgate.api.v1.Video\"'\x82\xd3\xe4\x93\x02!:\x01*\"\x1c/v1/videos/{video}:unpublish\x12\x87\x01\n" +
 	"\vReplaceFile\x12%.streamgate.api.v1.ReplaceFileRequest\x1a&.streamgate.api.v1.ReplaceFileResponse\")\x8a\xe7\x18\x03\b\xc9\x01\x82\xd3\xe4\x93\x02\x1c\"\x1a/v1/videos/{video}:replace\x12\x86\x01\n" +
@@ -4126,7 +4432,7 @@ func file_streamgate_api_v1_video_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_video_proto_rawDescData
 }
 
-var file_streamgate_api_v1_video_proto_msgTypes = make([]protoimpl.MessageInfo, 50)
+var file_streamgate_api_v1_video_proto_msgTypes = make([]protoimpl.MessageInfo, 55)
 var file_streamgate_api_v1_video_proto_goTypes = []any{
 	(*Video)(nil),                            // 0: streamgate.api.v1.Video
 	(*NextGate)(nil),                         // 1: streamgate.api.v1.NextGate
@@ -4150,157 +4456,171 @@ var file_streamgate_api_v1_video_proto_goTypes = []any{
 	(*GetVideoRequest)(nil),                  // 19: streamgate.api.v1.GetVideoRequest
 	(*UpdateVideoRequest)(nil),               // 20: streamgate.api.v1.UpdateVideoRequest
 	(*DeleteVideoRequest)(nil),               // 21: streamgate.api.v1.DeleteVideoRequest
-	(*PublishVideoRequest)(nil),              // 22: streamgate.api.v1.PublishVideoRequest
-	(*UnpublishVideoRequest)(nil),            // 23: streamgate.api.v1.UnpublishVideoRequest
-	(*DropPreviousFilesRequest)(nil),         // 24: streamgate.api.v1.DropPreviousFilesRequest
-	(*ListEarlierFilesRequest)(nil),          // 25: streamgate.api.v1.ListEarlierFilesRequest
-	(*ListEarlierFilesResponse)(nil),         // 26: streamgate.api.v1.ListEarlierFilesResponse
-	(*UndoFileChangeRequest)(nil),            // 27: streamgate.api.v1.UndoFileChangeRequest
-	(*KeepFileRequest)(nil),                  // 28: streamgate.api.v1.KeepFileRequest
-	(*ReleaseFileRequest)(nil),               // 29: streamgate.api.v1.ReleaseFileRequest
-	(*TrimVideoRequest)(nil),                 // 30: streamgate.api.v1.TrimVideoRequest
-	(*ClipVideoRequest)(nil),                 // 31: streamgate.api.v1.ClipVideoRequest
-	(*MakeTrailerRequest)(nil),               // 32: streamgate.api.v1.MakeTrailerRequest
-	(*ReplaceFileRequest)(nil),               // 33: streamgate.api.v1.ReplaceFileRequest
-	(*ReplaceFileResponse)(nil),              // 34: streamgate.api.v1.ReplaceFileResponse
-	(*GetProgressRequest)(nil),               // 35: streamgate.api.v1.GetProgressRequest
-	(*WatchProgressRequest)(nil),             // 36: streamgate.api.v1.WatchProgressRequest
-	(*Progress)(nil),                         // 37: streamgate.api.v1.Progress
-	(*ListJobsRequest)(nil),                  // 38: streamgate.api.v1.ListJobsRequest
-	(*ListJobsResponse)(nil),                 // 39: streamgate.api.v1.ListJobsResponse
-	(*Job)(nil),                              // 40: streamgate.api.v1.Job
-	(*RunningChunk)(nil),                     // 41: streamgate.api.v1.RunningChunk
-	(*StartPreviewRequest)(nil),              // 42: streamgate.api.v1.StartPreviewRequest
-	(*Preview)(nil),                          // 43: streamgate.api.v1.Preview
-	nil,                                      // 44: streamgate.api.v1.Video.MetadataEntry
-	nil,                                      // 45: streamgate.api.v1.ListVideosResponse.PlaysEntry
-	nil,                                      // 46: streamgate.api.v1.CreateVideoRequest.MetadataEntry
-	nil,                                      // 47: streamgate.api.v1.VideoChanges.MetadataEntry
-	(*BatchUpdateVideosResponse_Result)(nil), // 48: streamgate.api.v1.BatchUpdateVideosResponse.Result
-	nil,                                      // 49: streamgate.api.v1.ReplaceFileResponse.MetadataEntry
-	(*timestamppb.Timestamp)(nil),            // 50: google.protobuf.Timestamp
-	(*Source)(nil),                           // 51: streamgate.api.v1.Source
-	(*Plan)(nil),                             // 52: streamgate.api.v1.Plan
-	(*Manifest)(nil),                         // 53: streamgate.api.v1.Manifest
-	(*Gate)(nil),                             // 54: streamgate.api.v1.Gate
-	(*Blob)(nil),                             // 55: streamgate.api.v1.Blob
-	(*Offer)(nil),                            // 56: streamgate.api.v1.Offer
-	(*Warning)(nil),                          // 57: streamgate.api.v1.Warning
-	(*AV1Status)(nil),                        // 58: streamgate.api.v1.AV1Status
-	(*CaptionsReport)(nil),                   // 59: streamgate.api.v1.CaptionsReport
-	(*fieldmaskpb.FieldMask)(nil),            // 60: google.protobuf.FieldMask
-	(*Problem)(nil),                          // 61: streamgate.api.v1.Problem
-	(*emptypb.Empty)(nil),                    // 62: google.protobuf.Empty
+	(*RestoreVideoRequest)(nil),              // 22: streamgate.api.v1.RestoreVideoRequest
+	(*ListTrashRequest)(nil),                 // 23: streamgate.api.v1.ListTrashRequest
+	(*ListTrashResponse)(nil),                // 24: streamgate.api.v1.ListTrashResponse
+	(*DeletedVideo)(nil),                     // 25: streamgate.api.v1.DeletedVideo
+	(*EmptyTrashRequest)(nil),                // 26: streamgate.api.v1.EmptyTrashRequest
+	(*PublishVideoRequest)(nil),              // 27: streamgate.api.v1.PublishVideoRequest
+	(*UnpublishVideoRequest)(nil),            // 28: streamgate.api.v1.UnpublishVideoRequest
+	(*DropPreviousFilesRequest)(nil),         // 29: streamgate.api.v1.DropPreviousFilesRequest
+	(*ListEarlierFilesRequest)(nil),          // 30: streamgate.api.v1.ListEarlierFilesRequest
+	(*ListEarlierFilesResponse)(nil),         // 31: streamgate.api.v1.ListEarlierFilesResponse
+	(*UndoFileChangeRequest)(nil),            // 32: streamgate.api.v1.UndoFileChangeRequest
+	(*KeepFileRequest)(nil),                  // 33: streamgate.api.v1.KeepFileRequest
+	(*ReleaseFileRequest)(nil),               // 34: streamgate.api.v1.ReleaseFileRequest
+	(*TrimVideoRequest)(nil),                 // 35: streamgate.api.v1.TrimVideoRequest
+	(*ClipVideoRequest)(nil),                 // 36: streamgate.api.v1.ClipVideoRequest
+	(*MakeTrailerRequest)(nil),               // 37: streamgate.api.v1.MakeTrailerRequest
+	(*ReplaceFileRequest)(nil),               // 38: streamgate.api.v1.ReplaceFileRequest
+	(*ReplaceFileResponse)(nil),              // 39: streamgate.api.v1.ReplaceFileResponse
+	(*GetProgressRequest)(nil),               // 40: streamgate.api.v1.GetProgressRequest
+	(*WatchProgressRequest)(nil),             // 41: streamgate.api.v1.WatchProgressRequest
+	(*Progress)(nil),                         // 42: streamgate.api.v1.Progress
+	(*ListJobsRequest)(nil),                  // 43: streamgate.api.v1.ListJobsRequest
+	(*ListJobsResponse)(nil),                 // 44: streamgate.api.v1.ListJobsResponse
+	(*Job)(nil),                              // 45: streamgate.api.v1.Job
+	(*RunningChunk)(nil),                     // 46: streamgate.api.v1.RunningChunk
+	(*StartPreviewRequest)(nil),              // 47: streamgate.api.v1.StartPreviewRequest
+	(*Preview)(nil),                          // 48: streamgate.api.v1.Preview
+	nil,                                      // 49: streamgate.api.v1.Video.MetadataEntry
+	nil,                                      // 50: streamgate.api.v1.ListVideosResponse.PlaysEntry
+	nil,                                      // 51: streamgate.api.v1.CreateVideoRequest.MetadataEntry
+	nil,                                      // 52: streamgate.api.v1.VideoChanges.MetadataEntry
+	(*BatchUpdateVideosResponse_Result)(nil), // 53: streamgate.api.v1.BatchUpdateVideosResponse.Result
+	nil,                                      // 54: streamgate.api.v1.ReplaceFileResponse.MetadataEntry
+	(*timestamppb.Timestamp)(nil),            // 55: google.protobuf.Timestamp
+	(*Source)(nil),                           // 56: streamgate.api.v1.Source
+	(*Plan)(nil),                             // 57: streamgate.api.v1.Plan
+	(*Manifest)(nil),                         // 58: streamgate.api.v1.Manifest
+	(*Gate)(nil),                             // 59: streamgate.api.v1.Gate
+	(*Blob)(nil),                             // 60: streamgate.api.v1.Blob
+	(*Offer)(nil),                            // 61: streamgate.api.v1.Offer
+	(*Warning)(nil),                          // 62: streamgate.api.v1.Warning
+	(*AV1Status)(nil),                        // 63: streamgate.api.v1.AV1Status
+	(*CaptionsReport)(nil),                   // 64: streamgate.api.v1.CaptionsReport
+	(*fieldmaskpb.FieldMask)(nil),            // 65: google.protobuf.FieldMask
+	(*Problem)(nil),                          // 66: streamgate.api.v1.Problem
+	(*emptypb.Empty)(nil),                    // 67: google.protobuf.Empty
 }
 var file_streamgate_api_v1_video_proto_depIdxs = []int32{
-	50, // 0: streamgate.api.v1.Video.created_at:type_name -> google.protobuf.Timestamp
-	50, // 1: streamgate.api.v1.Video.updated_at:type_name -> google.protobuf.Timestamp
-	51, // 2: streamgate.api.v1.Video.source:type_name -> streamgate.api.v1.Source
-	52, // 3: streamgate.api.v1.Video.plan:type_name -> streamgate.api.v1.Plan
-	53, // 4: streamgate.api.v1.Video.manifest:type_name -> streamgate.api.v1.Manifest
-	54, // 5: streamgate.api.v1.Video.gate:type_name -> streamgate.api.v1.Gate
-	55, // 6: streamgate.api.v1.Video.poster:type_name -> streamgate.api.v1.Blob
-	56, // 7: streamgate.api.v1.Video.offer:type_name -> streamgate.api.v1.Offer
+	55, // 0: streamgate.api.v1.Video.created_at:type_name -> google.protobuf.Timestamp
+	55, // 1: streamgate.api.v1.Video.updated_at:type_name -> google.protobuf.Timestamp
+	56, // 2: streamgate.api.v1.Video.source:type_name -> streamgate.api.v1.Source
+	57, // 3: streamgate.api.v1.Video.plan:type_name -> streamgate.api.v1.Plan
+	58, // 4: streamgate.api.v1.Video.manifest:type_name -> streamgate.api.v1.Manifest
+	59, // 5: streamgate.api.v1.Video.gate:type_name -> streamgate.api.v1.Gate
+	60, // 6: streamgate.api.v1.Video.poster:type_name -> streamgate.api.v1.Blob
+	61, // 7: streamgate.api.v1.Video.offer:type_name -> streamgate.api.v1.Offer
 	6,  // 8: streamgate.api.v1.Video.chapters:type_name -> streamgate.api.v1.Chapter
-	44, // 9: streamgate.api.v1.Video.metadata:type_name -> streamgate.api.v1.Video.MetadataEntry
-	50, // 10: streamgate.api.v1.Video.publish_at:type_name -> google.protobuf.Timestamp
+	49, // 9: streamgate.api.v1.Video.metadata:type_name -> streamgate.api.v1.Video.MetadataEntry
+	55, // 10: streamgate.api.v1.Video.publish_at:type_name -> google.protobuf.Timestamp
 	7,  // 11: streamgate.api.v1.Video.captions:type_name -> streamgate.api.v1.Captions
 	8,  // 12: streamgate.api.v1.Video.replaces:type_name -> streamgate.api.v1.Replaces
 	9,  // 13: streamgate.api.v1.Video.replaced:type_name -> streamgate.api.v1.Replaced
 	12, // 14: streamgate.api.v1.Video.previous:type_name -> streamgate.api.v1.PreviousFile
-	57, // 15: streamgate.api.v1.Video.warnings:type_name -> streamgate.api.v1.Warning
-	50, // 16: streamgate.api.v1.Video.series_joined_at:type_name -> google.protobuf.Timestamp
+	62, // 15: streamgate.api.v1.Video.warnings:type_name -> streamgate.api.v1.Warning
+	55, // 16: streamgate.api.v1.Video.series_joined_at:type_name -> google.protobuf.Timestamp
 	5,  // 17: streamgate.api.v1.Video.show:type_name -> streamgate.api.v1.VideoShow
-	58, // 18: streamgate.api.v1.Video.av1_status:type_name -> streamgate.api.v1.AV1Status
+	63, // 18: streamgate.api.v1.Video.av1_status:type_name -> streamgate.api.v1.AV1Status
 	3,  // 19: streamgate.api.v1.Video.excerpt:type_name -> streamgate.api.v1.Excerpt
 	4,  // 20: streamgate.api.v1.Video.fetch:type_name -> streamgate.api.v1.Fetch
 	10, // 21: streamgate.api.v1.Video.kept:type_name -> streamgate.api.v1.KeptFile
 	1,  // 22: streamgate.api.v1.Video.next_gate:type_name -> streamgate.api.v1.NextGate
 	2,  // 23: streamgate.api.v1.Video.poster_frame:type_name -> streamgate.api.v1.PosterFrame
-	54, // 24: streamgate.api.v1.NextGate.gate:type_name -> streamgate.api.v1.Gate
-	50, // 25: streamgate.api.v1.VideoShow.started_at:type_name -> google.protobuf.Timestamp
-	50, // 26: streamgate.api.v1.VideoShow.ended_at:type_name -> google.protobuf.Timestamp
-	59, // 27: streamgate.api.v1.Captions.read:type_name -> streamgate.api.v1.CaptionsReport
-	50, // 28: streamgate.api.v1.Replaced.at:type_name -> google.protobuf.Timestamp
-	50, // 29: streamgate.api.v1.Replaced.previous_deleted_at:type_name -> google.protobuf.Timestamp
-	50, // 30: streamgate.api.v1.Replaced.same_start_since:type_name -> google.protobuf.Timestamp
-	50, // 31: streamgate.api.v1.KeptFile.until:type_name -> google.protobuf.Timestamp
-	50, // 32: streamgate.api.v1.EarlierFile.replaced_at:type_name -> google.protobuf.Timestamp
-	50, // 33: streamgate.api.v1.EarlierFile.stored_until:type_name -> google.protobuf.Timestamp
-	50, // 34: streamgate.api.v1.PreviousFile.until:type_name -> google.protobuf.Timestamp
-	60, // 35: streamgate.api.v1.ListVideosRequest.fields:type_name -> google.protobuf.FieldMask
+	59, // 24: streamgate.api.v1.NextGate.gate:type_name -> streamgate.api.v1.Gate
+	55, // 25: streamgate.api.v1.VideoShow.started_at:type_name -> google.protobuf.Timestamp
+	55, // 26: streamgate.api.v1.VideoShow.ended_at:type_name -> google.protobuf.Timestamp
+	64, // 27: streamgate.api.v1.Captions.read:type_name -> streamgate.api.v1.CaptionsReport
+	55, // 28: streamgate.api.v1.Replaced.at:type_name -> google.protobuf.Timestamp
+	55, // 29: streamgate.api.v1.Replaced.previous_deleted_at:type_name -> google.protobuf.Timestamp
+	55, // 30: streamgate.api.v1.Replaced.same_start_since:type_name -> google.protobuf.Timestamp
+	55, // 31: streamgate.api.v1.KeptFile.until:type_name -> google.protobuf.Timestamp
+	55, // 32: streamgate.api.v1.EarlierFile.replaced_at:type_name -> google.protobuf.Timestamp
+	55, // 33: streamgate.api.v1.EarlierFile.stored_until:type_name -> google.protobuf.Timestamp
+	55, // 34: streamgate.api.v1.PreviousFile.until:type_name -> google.protobuf.Timestamp
+	65, // 35: streamgate.api.v1.ListVideosRequest.fields:type_name -> google.protobuf.FieldMask
 	0,  // 36: streamgate.api.v1.ListVideosResponse.videos:type_name -> streamgate.api.v1.Video
-	45, // 37: streamgate.api.v1.ListVideosResponse.plays:type_name -> streamgate.api.v1.ListVideosResponse.PlaysEntry
-	54, // 38: streamgate.api.v1.CreateVideoRequest.gate:type_name -> streamgate.api.v1.Gate
+	50, // 37: streamgate.api.v1.ListVideosResponse.plays:type_name -> streamgate.api.v1.ListVideosResponse.PlaysEntry
+	59, // 38: streamgate.api.v1.CreateVideoRequest.gate:type_name -> streamgate.api.v1.Gate
 	6,  // 39: streamgate.api.v1.CreateVideoRequest.chapters:type_name -> streamgate.api.v1.Chapter
-	46, // 40: streamgate.api.v1.CreateVideoRequest.metadata:type_name -> streamgate.api.v1.CreateVideoRequest.MetadataEntry
-	50, // 41: streamgate.api.v1.CreateVideoRequest.publish_at:type_name -> google.protobuf.Timestamp
+	51, // 40: streamgate.api.v1.CreateVideoRequest.metadata:type_name -> streamgate.api.v1.CreateVideoRequest.MetadataEntry
+	55, // 41: streamgate.api.v1.CreateVideoRequest.publish_at:type_name -> google.protobuf.Timestamp
 	6,  // 42: streamgate.api.v1.VideoChanges.chapters:type_name -> streamgate.api.v1.Chapter
-	47, // 43: streamgate.api.v1.VideoChanges.metadata:type_name -> streamgate.api.v1.VideoChanges.MetadataEntry
-	50, // 44: streamgate.api.v1.VideoChanges.publish_at:type_name -> google.protobuf.Timestamp
+	52, // 43: streamgate.api.v1.VideoChanges.metadata:type_name -> streamgate.api.v1.VideoChanges.MetadataEntry
+	55, // 44: streamgate.api.v1.VideoChanges.publish_at:type_name -> google.protobuf.Timestamp
 	16, // 45: streamgate.api.v1.BatchUpdateVideosRequest.patch:type_name -> streamgate.api.v1.VideoChanges
-	54, // 46: streamgate.api.v1.BatchUpdateVideosRequest.gate:type_name -> streamgate.api.v1.Gate
-	48, // 47: streamgate.api.v1.BatchUpdateVideosResponse.results:type_name -> streamgate.api.v1.BatchUpdateVideosResponse.Result
-	57, // 48: streamgate.api.v1.BatchUpdateVideosResponse.warnings:type_name -> streamgate.api.v1.Warning
-	60, // 49: streamgate.api.v1.GetVideoRequest.fields:type_name -> google.protobuf.FieldMask
+	59, // 46: streamgate.api.v1.BatchUpdateVideosRequest.gate:type_name -> streamgate.api.v1.Gate
+	53, // 47: streamgate.api.v1.BatchUpdateVideosResponse.results:type_name -> streamgate.api.v1.BatchUpdateVideosResponse.Result
+	62, // 48: streamgate.api.v1.BatchUpdateVideosResponse.warnings:type_name -> streamgate.api.v1.Warning
+	65, // 49: streamgate.api.v1.GetVideoRequest.fields:type_name -> google.protobuf.FieldMask
 	16, // 50: streamgate.api.v1.UpdateVideoRequest.changes:type_name -> streamgate.api.v1.VideoChanges
-	60, // 51: streamgate.api.v1.UpdateVideoRequest.update_mask:type_name -> google.protobuf.FieldMask
-	60, // 52: streamgate.api.v1.ListEarlierFilesRequest.fields:type_name -> google.protobuf.FieldMask
-	11, // 53: streamgate.api.v1.ListEarlierFilesResponse.files:type_name -> streamgate.api.v1.EarlierFile
-	49, // 54: streamgate.api.v1.ReplaceFileResponse.metadata:type_name -> streamgate.api.v1.ReplaceFileResponse.MetadataEntry
-	60, // 55: streamgate.api.v1.GetProgressRequest.fields:type_name -> google.protobuf.FieldMask
-	60, // 56: streamgate.api.v1.ListJobsRequest.fields:type_name -> google.protobuf.FieldMask
-	40, // 57: streamgate.api.v1.ListJobsResponse.jobs:type_name -> streamgate.api.v1.Job
-	41, // 58: streamgate.api.v1.Job.running:type_name -> streamgate.api.v1.RunningChunk
-	50, // 59: streamgate.api.v1.Preview.expires_at:type_name -> google.protobuf.Timestamp
-	61, // 60: streamgate.api.v1.BatchUpdateVideosResponse.Result.problem:type_name -> streamgate.api.v1.Problem
-	13, // 61: streamgate.api.v1.VideoService.ListVideos:input_type -> streamgate.api.v1.ListVideosRequest
-	15, // 62: streamgate.api.v1.VideoService.CreateVideo:input_type -> streamgate.api.v1.CreateVideoRequest
-	17, // 63: streamgate.api.v1.VideoService.BatchUpdateVideos:input_type -> streamgate.api.v1.BatchUpdateVideosRequest
-	19, // 64: streamgate.api.v1.VideoService.GetVideo:input_type -> streamgate.api.v1.GetVideoRequest
-	20, // 65: streamgate.api.v1.VideoService.UpdateVideo:input_type -> streamgate.api.v1.UpdateVideoRequest
-	21, // 66: streamgate.api.v1.VideoService.DeleteVideo:input_type -> streamgate.api.v1.DeleteVideoRequest
-	22, // 67: streamgate.api.v1.VideoService.PublishVideo:input_type -> streamgate.api.v1.PublishVideoRequest
-	23, // 68: streamgate.api.v1.VideoService.UnpublishVideo:input_type -> streamgate.api.v1.UnpublishVideoRequest
-	33, // 69: streamgate.api.v1.VideoService.ReplaceFile:input_type -> streamgate.api.v1.ReplaceFileRequest
-	24, // 70: streamgate.api.v1.VideoService.DropPreviousFiles:input_type -> streamgate.api.v1.DropPreviousFilesRequest
-	25, // 71: streamgate.api.v1.VideoService.ListEarlierFiles:input_type -> streamgate.api.v1.ListEarlierFilesRequest
-	27, // 72: streamgate.api.v1.VideoService.UndoFileChange:input_type -> streamgate.api.v1.UndoFileChangeRequest
-	28, // 73: streamgate.api.v1.VideoService.KeepFile:input_type -> streamgate.api.v1.KeepFileRequest
-	29, // 74: streamgate.api.v1.VideoService.ReleaseFile:input_type -> streamgate.api.v1.ReleaseFileRequest
-	30, // 75: streamgate.api.v1.VideoService.TrimVideo:input_type -> streamgate.api.v1.TrimVideoRequest
-	31, // 76: streamgate.api.v1.VideoService.ClipVideo:input_type -> streamgate.api.v1.ClipVideoRequest
-	32, // 77: streamgate.api.v1.VideoService.MakeTrailer:input_type -> streamgate.api.v1.MakeTrailerRequest
-	35, // 78: streamgate.api.v1.VideoService.GetProgress:input_type -> streamgate.api.v1.GetProgressRequest
-	36, // 79: streamgate.api.v1.VideoService.WatchProgress:input_type -> streamgate.api.v1.WatchProgressRequest
-	38, // 80: streamgate.api.v1.VideoService.ListJobs:input_type -> streamgate.api.v1.ListJobsRequest
-	42, // 81: streamgate.api.v1.VideoService.StartPreview:input_type -> streamgate.api.v1.StartPreviewRequest
-	14, // 82: streamgate.api.v1.VideoService.ListVideos:output_type -> streamgate.api.v1.ListVideosResponse
-	0,  // 83: streamgate.api.v1.VideoService.CreateVideo:output_type -> streamgate.api.v1.Video
-	18, // 84: streamgate.api.v1.VideoService.BatchUpdateVideos:output_type -> streamgate.api.v1.BatchUpdateVideosResponse
-	0,  // 85: streamgate.api.v1.VideoService.GetVideo:output_type -> streamgate.api.v1.Video
-	0,  // 86: streamgate.api.v1.VideoService.UpdateVideo:output_type -> streamgate.api.v1.Video
-	62, // 87: streamgate.api.v1.VideoService.DeleteVideo:output_type -> google.protobuf.Empty
-	0,  // 88: streamgate.api.v1.VideoService.PublishVideo:output_type -> streamgate.api.v1.Video
-	0,  // 89: streamgate.api.v1.VideoService.UnpublishVideo:output_type -> streamgate.api.v1.Video
-	34, // 90: streamgate.api.v1.VideoService.ReplaceFile:output_type -> streamgate.api.v1.ReplaceFileResponse
-	0,  // 91: streamgate.api.v1.VideoService.DropPreviousFiles:output_type -> streamgate.api.v1.Video
-	26, // 92: streamgate.api.v1.VideoService.ListEarlierFiles:output_type -> streamgate.api.v1.ListEarlierFilesResponse
-	0,  // 93: streamgate.api.v1.VideoService.UndoFileChange:output_type -> streamgate.api.v1.Video
-	0,  // 94: streamgate.api.v1.VideoService.KeepFile:output_type -> streamgate.api.v1.Video
-	0,  // 95: streamgate.api.v1.VideoService.ReleaseFile:output_type -> streamgate.api.v1.Video
-	0,  // 96: streamgate.api.v1.VideoService.TrimVideo:output_type -> streamgate.api.v1.Video
-	0,  // 97: streamgate.api.v1.VideoService.ClipVideo:output_type -> streamgate.api.v1.Video
-	0,  // 98: streamgate.api.v1.VideoService.MakeTrailer:output_type -> streamgate.api.v1.Video
-	37, // 99: streamgate.api.v1.VideoService.GetProgress:output_type -> streamgate.api.v1.Progress
-	37, // 100: streamgate.api.v1.VideoService.WatchProgress:output_type -> streamgate.api.v1.Progress
-	39, // 101: streamgate.api.v1.VideoService.ListJobs:output_type -> streamgate.api.v1.ListJobsResponse
-	43, // 102: streamgate.api.v1.VideoService.StartPreview:output_type -> streamgate.api.v1.Preview
-	82, // [82:103] is the sub-list for method output_type
-	61, // [61:82] is the sub-list for method input_type
-	61, // [61:61] is the sub-list for extension type_name
-	61, // [61:61] is the sub-list for extension extendee
-	0,  // [0:61] is the sub-list for field type_name
+	65, // 51: streamgate.api.v1.UpdateVideoRequest.update_mask:type_name -> google.protobuf.FieldMask
+	25, // 52: streamgate.api.v1.ListTrashResponse.videos:type_name -> streamgate.api.v1.DeletedVideo
+	55, // 53: streamgate.api.v1.DeletedVideo.deleted_at:type_name -> google.protobuf.Timestamp
+	55, // 54: streamgate.api.v1.DeletedVideo.expires_at:type_name -> google.protobuf.Timestamp
+	65, // 55: streamgate.api.v1.ListEarlierFilesRequest.fields:type_name -> google.protobuf.FieldMask
+	11, // 56: streamgate.api.v1.ListEarlierFilesResponse.files:type_name -> streamgate.api.v1.EarlierFile
+	54, // 57: streamgate.api.v1.ReplaceFileResponse.metadata:type_name -> streamgate.api.v1.ReplaceFileResponse.MetadataEntry
+	65, // 58: streamgate.api.v1.GetProgressRequest.fields:type_name -> google.protobuf.FieldMask
+	65, // 59: streamgate.api.v1.ListJobsRequest.fields:type_name -> google.protobuf.FieldMask
+	45, // 60: streamgate.api.v1.ListJobsResponse.jobs:type_name -> streamgate.api.v1.Job
+	46, // 61: streamgate.api.v1.Job.running:type_name -> streamgate.api.v1.RunningChunk
+	55, // 62: streamgate.api.v1.Preview.expires_at:type_name -> google.protobuf.Timestamp
+	66, // 63: streamgate.api.v1.BatchUpdateVideosResponse.Result.problem:type_name -> streamgate.api.v1.Problem
+	13, // 64: streamgate.api.v1.VideoService.ListVideos:input_type -> streamgate.api.v1.ListVideosRequest
+	15, // 65: streamgate.api.v1.VideoService.CreateVideo:input_type -> streamgate.api.v1.CreateVideoRequest
+	17, // 66: streamgate.api.v1.VideoService.BatchUpdateVideos:input_type -> streamgate.api.v1.BatchUpdateVideosRequest
+	19, // 67: streamgate.api.v1.VideoService.GetVideo:input_type -> streamgate.api.v1.GetVideoRequest
+	20, // 68: streamgate.api.v1.VideoService.UpdateVideo:input_type -> streamgate.api.v1.UpdateVideoRequest
+	21, // 69: streamgate.api.v1.VideoService.DeleteVideo:input_type -> streamgate.api.v1.DeleteVideoRequest
+	22, // 70: streamgate.api.v1.VideoService.RestoreVideo:input_type -> streamgate.api.v1.RestoreVideoRequest
+	23, // 71: streamgate.api.v1.VideoService.ListTrash:input_type -> streamgate.api.v1.ListTrashRequest
+	26, // 72: streamgate.api.v1.VideoService.EmptyTrash:input_type -> streamgate.api.v1.EmptyTrashRequest
+	27, // 73: streamgate.api.v1.VideoService.PublishVideo:input_type -> streamgate.api.v1.PublishVideoRequest
+	28, // 74: streamgate.api.v1.VideoService.UnpublishVideo:input_type -> streamgate.api.v1.UnpublishVideoRequest
+	38, // 75: streamgate.api.v1.VideoService.ReplaceFile:input_type -> streamgate.api.v1.ReplaceFileRequest
+	29, // 76: streamgate.api.v1.VideoService.DropPreviousFiles:input_type -> streamgate.api.v1.DropPreviousFilesRequest
+	30, // 77: streamgate.api.v1.VideoService.ListEarlierFiles:input_type -> streamgate.api.v1.ListEarlierFilesRequest
+	32, // 78: streamgate.api.v1.VideoService.UndoFileChange:input_type -> streamgate.api.v1.UndoFileChangeRequest
+	33, // 79: streamgate.api.v1.VideoService.KeepFile:input_type -> streamgate.api.v1.KeepFileRequest
+	34, // 80: streamgate.api.v1.VideoService.ReleaseFile:input_type -> streamgate.api.v1.ReleaseFileRequest
+	35, // 81: streamgate.api.v1.VideoService.TrimVideo:input_type -> streamgate.api.v1.TrimVideoRequest
+	36, // 82: streamgate.api.v1.VideoService.ClipVideo:input_type -> streamgate.api.v1.ClipVideoRequest
+	37, // 83: streamgate.api.v1.VideoService.MakeTrailer:input_type -> streamgate.api.v1.MakeTrailerRequest
+	40, // 84: streamgate.api.v1.VideoService.GetProgress:input_type -> streamgate.api.v1.GetProgressRequest
+	41, // 85: streamgate.api.v1.VideoService.WatchProgress:input_type -> streamgate.api.v1.WatchProgressRequest
+	43, // 86: streamgate.api.v1.VideoService.ListJobs:input_type -> streamgate.api.v1.ListJobsRequest
+	47, // 87: streamgate.api.v1.VideoService.StartPreview:input_type -> streamgate.api.v1.StartPreviewRequest
+	14, // 88: streamgate.api.v1.VideoService.ListVideos:output_type -> streamgate.api.v1.ListVideosResponse
+	0,  // 89: streamgate.api.v1.VideoService.CreateVideo:output_type -> streamgate.api.v1.Video
+	18, // 90: streamgate.api.v1.VideoService.BatchUpdateVideos:output_type -> streamgate.api.v1.BatchUpdateVideosResponse
+	0,  // 91: streamgate.api.v1.VideoService.GetVideo:output_type -> streamgate.api.v1.Video
+	0,  // 92: streamgate.api.v1.VideoService.UpdateVideo:output_type -> streamgate.api.v1.Video
+	67, // 93: streamgate.api.v1.VideoService.DeleteVideo:output_type -> google.protobuf.Empty
+	0,  // 94: streamgate.api.v1.VideoService.RestoreVideo:output_type -> streamgate.api.v1.Video
+	24, // 95: streamgate.api.v1.VideoService.ListTrash:output_type -> streamgate.api.v1.ListTrashResponse
+	67, // 96: streamgate.api.v1.VideoService.EmptyTrash:output_type -> google.protobuf.Empty
+	0,  // 97: streamgate.api.v1.VideoService.PublishVideo:output_type -> streamgate.api.v1.Video
+	0,  // 98: streamgate.api.v1.VideoService.UnpublishVideo:output_type -> streamgate.api.v1.Video
+	39, // 99: streamgate.api.v1.VideoService.ReplaceFile:output_type -> streamgate.api.v1.ReplaceFileResponse
+	0,  // 100: streamgate.api.v1.VideoService.DropPreviousFiles:output_type -> streamgate.api.v1.Video
+	31, // 101: streamgate.api.v1.VideoService.ListEarlierFiles:output_type -> streamgate.api.v1.ListEarlierFilesResponse
+	0,  // 102: streamgate.api.v1.VideoService.UndoFileChange:output_type -> streamgate.api.v1.Video
+	0,  // 103: streamgate.api.v1.VideoService.KeepFile:output_type -> streamgate.api.v1.Video
+	0,  // 104: streamgate.api.v1.VideoService.ReleaseFile:output_type -> streamgate.api.v1.Video
+	0,  // 105: streamgate.api.v1.VideoService.TrimVideo:output_type -> streamgate.api.v1.Video
+	0,  // 106: streamgate.api.v1.VideoService.ClipVideo:output_type -> streamgate.api.v1.Video
+	0,  // 107: streamgate.api.v1.VideoService.MakeTrailer:output_type -> streamgate.api.v1.Video
+	42, // 108: streamgate.api.v1.VideoService.GetProgress:output_type -> streamgate.api.v1.Progress
+	42, // 109: streamgate.api.v1.VideoService.WatchProgress:output_type -> streamgate.api.v1.Progress
+	44, // 110: streamgate.api.v1.VideoService.ListJobs:output_type -> streamgate.api.v1.ListJobsResponse
+	48, // 111: streamgate.api.v1.VideoService.StartPreview:output_type -> streamgate.api.v1.Preview
+	88, // [88:112] is the sub-list for method output_type
+	64, // [64:88] is the sub-list for method input_type
+	64, // [64:64] is the sub-list for extension type_name
+	64, // [64:64] is the sub-list for extension extendee
+	0,  // [0:64] is the sub-list for field type_name
 }
 
 func init() { file_streamgate_api_v1_video_proto_init() }
@@ -4327,18 +4647,20 @@ func file_streamgate_api_v1_video_proto_init() {
 	file_streamgate_api_v1_video_proto_msgTypes[15].OneofWrappers = []any{}
 	file_streamgate_api_v1_video_proto_msgTypes[16].OneofWrappers = []any{}
 	file_streamgate_api_v1_video_proto_msgTypes[17].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_proto_msgTypes[30].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_proto_msgTypes[31].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_proto_msgTypes[37].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_proto_msgTypes[39].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_proto_msgTypes[48].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[24].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[25].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[35].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[36].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[42].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[44].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[53].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_video_proto_rawDesc), len(file_streamgate_api_v1_video_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   50,
+			NumMessages:   55,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

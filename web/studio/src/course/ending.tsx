@@ -47,7 +47,9 @@ export function Ending({ series, lessons, market, choices, clear }: Editor): JSX
   const hasSharedPlans = choices.some((c) => c.isOffered && !own.some((plan) => plan.key === c.key));
   const question =
     way === 'delete'
-      ? t('Delete {n} videos for good? Their links stop working.', { n: lessons.length })
+      ? t('Move {n} videos to the trash? Their links stop working. You can restore them for 30 days.', {
+          n: lessons.length,
+        })
       : t('Delete the course? Its link stops working.');
 
   return (

@@ -82,7 +82,7 @@ export function Library({ series, children }: { series?: Series; children?: Comp
           <h1>{series?.title ?? t('Videos')}</h1>
           {activity && !series && (activity.watching > 0 || activity.today.revoked > 0) && <p>{activity.watching > 0 && t('{n} people are watching now.', { n: activity.watching })} {activity.today.revoked > 0 && t('{n} viewers were cut off in the last 24 hours.', { n: activity.today.revoked })} <a href={to('activity')}>{t('See who')}</a></p>}
         </div>
-        {write && !series && <a class="button" href={to('show')}>{t('Go live')}</a>}
+        {write && !series && <p class="buttons"><a href={to('trash')}>{t('Trash')}</a><a class="button" href={to('show')}>{t('Go live')}</a></p>}
       </div>
       {children}
       {write && <DropAnywhere dropped={take} />}

@@ -34,7 +34,7 @@ export function Several({ picked, activity, done }: { picked: Video[]; activity?
     does: change(picked, { publish: false }),
   });
   const removeAll = (): void => ask({
-    question: t('Delete {n} videos for good? Their links stop working.', { n: picked.length }) + watching,
+    question: t('Move {n} videos to the trash? Their links stop working. You can restore them for 30 days.', { n: picked.length }) + watching,
     change: { action: 'delete', videos: ids },
     yes: t('Delete'),
     does: () => run(async () => {

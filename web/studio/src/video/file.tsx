@@ -37,7 +37,7 @@ export function TheFile(part: SectionProps): JSX.Element {
       {prepared(v) && !isOpenShow(v) && <Replace {...part} />}
       <div class="up2 buttons">
         <ConfirmLossButton class="plain flush stop" label={t('Delete this video')} change={{ action: 'delete', videos: [v.id] }}
-          question={t('Delete it for good? Its link stops working, and anyone watching is stopped.')} yes={t('Delete')} does={end} />
+          question={t('Move it to the trash? Its link stops working, and anyone watching is stopped. You can restore it for 30 days.')} yes={t('Delete')} does={end} />
       </div>
     </section>
   );
