@@ -1,1 +1,0 @@
-import{a,i,n,r,t}from"./member-DxxchmKo.js";import{Y as e}from"./base-CPJFWjjh.js";async function o(o,s){let c=await t(o,s),l=c?.membership;if(!r(l))return;let u=a(l).flatMap(a=>[` `,e(`a`,{href:a.href??``,target:`_blank`,rel:`noopener`},a.label)]);return{content:[i(l,s,c?.ended),...u],isUrgent:l.state!==`active`||n(l)}}export{o as describeMembership};

@@ -1,0 +1,1 @@
+import{a,i,n,r,t}from"./member-BBf8X_iE.js";import{Y as e}from"./base-C8vsQnds.js";async function o(o,s){let c=await t(o,s),l=c?.membership;if(!r(l))return;let u=a(l).flatMap(a=>[` `,e(`a`,{href:a.href??``,target:`_blank`,rel:`noopener`},a.label)]);return{content:[i(l,s,c?.ended),...u],isUrgent:l.state!==`active`||n(l)}}export{o as describeMembership};

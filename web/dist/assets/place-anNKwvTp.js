@@ -1,0 +1,1 @@
+import{Y as e}from"./base-kRbGtIJc.js";var t=e=>e.url(`/`)===`${location.origin}/`&&new URLSearchParams(location.search).get(`series`)||void 0;async function n(n,r){let i=t(n);try{let t=await e(`GET`,n.url(`/v1/videos/${encodeURIComponent(r)}/series${i?`?series=${encodeURIComponent(i)}`:``}`));return t.status===200?await t.json():void 0}catch{}}export{n,t};

@@ -1,1 +1,0 @@
-export{t as PassList}from"./list-C2aiPkZ9.js";

@@ -1,0 +1,1 @@
+export{t as SetupPage}from"./page-DrkRVY6b.js";

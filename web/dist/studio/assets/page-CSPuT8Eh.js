@@ -1,1 +1,0 @@
-export{t as SetupPage}from"./page-BL2vBiQr.js";
