@@ -449,12 +449,12 @@ suites:
     run: go test -vet=off -count=1 -parallel 4 -timeout 20m -v ./test/faults/payments -run 'TestRestoreAdopts|TestBackupToAnotherDisk'
 
   - name: test-accidents-files
-    about: each kind of stored file is emptied, truncated and removed, after a stop and after kill -9; SEED=n
+    about: each kind of stored file is emptied, truncated and removed, after a stop and after kill -9; a restore gives no access back; SEED=n
     tier: test-release
     needs: [setup, build]
     machine: idle
     once: true
-    run: go test -vet=off -count=1 -timeout 20m -v ./test/faults/accidents -run TestDamagedFiles -seed "${SEED:-1}"
+    run: go test -vet=off -count=1 -timeout 20m -v ./test/faults/accidents -run 'TestDamagedFiles|TestRestore' -seed "${SEED:-1}"
 
   - name: test-reorg
     about: 600 random operations, 400 on ten chains at once, and 120 on 200 ms blocks with providers that lag by 10 s; two minutes

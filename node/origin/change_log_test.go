@@ -26,7 +26,7 @@ func (c countingAuditor) Append(_ context.Context, lines ...catalog.Line) error 
 func TestLogNamesChangesButNoPeople(t *testing.T) {
 	core, log := observer.New(zap.InfoLevel)
 	kept := 0
-	err := changeLog{countingAuditor{lines: &kept}, zap.New(core)}.Append(t.Context(),
+	err := changeLog{countingAuditor{lines: &kept}, zap.New(core), func() {}}.Append(t.Context(),
 		catalog.Line{Actor: "admin", Action: "member.remove", Outcome: "done", Wallet: "0xada", Detail: json.RawMessage(`{"member":"m1","member_name":"Ada","wallet":"0xada"}`)},
 		catalog.Line{Actor: "key:k1", Action: "video.delete", Outcome: "forbidden", Video: "v1"},
 		catalog.Line{Actor: "key:k1", Action: "viewer.session", Outcome: "done", Session: "s1"})

@@ -63,7 +63,9 @@ func (r *role) openEvents(master []byte) error {
 		return err
 	}
 	r.parts.AddService("events", s.events.Run)
-	r.parts.AddService("events of the catalog", func(ctx context.Context) error { return s.events.Follow(ctx, r.catalog) })
+	r.parts.AddService("events of the catalog", func(ctx context.Context) error {
+		return s.events.Follow(ctx, promptingSource{r.catalog, r.promptBackup})
+	})
 	r.parts.AddService("expired closings", func(ctx context.Context) error { return r.catalog.AnonymizeClosings(ctx, r.Log) })
 	r.parts.AddService("statistics", func(ctx context.Context) error { return s.statistics.Run(ctx, r.Log) })
 	r.parts.AddService("viewings", func(ctx context.Context) error { return s.viewings.Run(ctx, r.Log) })

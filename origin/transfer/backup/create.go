@@ -15,11 +15,12 @@ import (
 // run makes one backup.
 type run struct {
 	*Archive
-	src    Source
-	node   string // the origin's folder
-	before map[string]Group
-	report Report
-	sent   atomic.Int64
+	src      Source
+	node     string // the origin's folder
+	before   map[string]Group
+	report   Report
+	sent     atomic.Int64
+	isPrompt bool
 
 	mu     sync.Mutex // guards groups
 	groups map[string]Group
@@ -31,14 +32,23 @@ type run struct {
 // After an interruption, the next call sends only what is missing. Damaged blocks are left out, and
 // counted in their group.
 func (a *Archive) Create(ctx context.Context, src Source, report Report) (Snapshot, error) {
+	return a.create(ctx, src, report, false)
+}
+
+// create with isPrompt trusts that the archive still has what the last backup lists. It makes no request for an
+// unchanged video, and reads no unchanged large file.
+func (a *Archive) create(ctx context.Context, src Source, report Report, isPrompt bool) (Snapshot, error) {
 	const op = "origin/transfer/backup.Create"
-	r := &run{Archive: a, src: src, node: a.nodeFolder(src.Node), report: report, before: map[string]Group{}, groups: map[string]Group{}}
+	r := &run{Archive: a, src: src, node: a.nodeFolder(src.Node), report: report, isPrompt: isPrompt,
+		before: map[string]Group{}, groups: map[string]Group{}}
 	began := a.now()
 	if err := r.readBefore(ctx); err != nil {
 		return Snapshot{}, fault.Wrap(op, err)
 	}
-	if err := r.videos(ctx, true); err != nil {
-		return Snapshot{}, fault.Wrap(op, err)
+	if !isPrompt {
+		if err := r.videos(ctx, true); err != nil {
+			return Snapshot{}, fault.Wrap(op, err)
+		}
 	}
 	if err := r.rowsAndFiles(ctx); err != nil {
 		return Snapshot{}, fault.Wrap(op, err)

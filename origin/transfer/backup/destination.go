@@ -34,10 +34,10 @@ func (s *Service) MoveTo(place string, open func(context.Context) (*Archive, err
 
 	// Otherwise a backup at the former destination would make this one look fine.
 	s.last, s.status.Last = lastBackup{}, nil
-	if err := s.cfg.State.Delete(failureKey); err != nil {
+	if err := s.cfg.State.Delete([]byte(failureKey)); err != nil {
 		return fault.Wrap("origin/transfer/backup.MoveTo", err)
 	}
-	return fault.Wrap("origin/transfer/backup.MoveTo", s.cfg.State.Delete(lastKey))
+	return fault.Wrap("origin/transfer/backup.MoveTo", s.cfg.State.Delete([]byte(lastKey)))
 }
 
 // exportInterval keeps the alert for late backups quiet while there is no destination. It needs s.mu.

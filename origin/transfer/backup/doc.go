@@ -30,6 +30,14 @@
 // The cost: identical blocks of two videos are stored twice. Frequent caption changes leave partly used parts until the
 // video is deleted.
 //
+// # Prompt backups
+//
+// A change that a restore must not undo prompts a backup. That is an ordinary backup, which trusts the last one instead
+// of comparing the archive, and prunes nothing. It replaces the prompt backup before it, and does not postpone the next
+// regular one. A journal of revocations would be smaller, but each kind of change would need code to replay it.
+//
+// The cost: each reads all rows and the hashes of all blocks, and waits for new videos to be sent.
+//
 // # Shared origins
 //
 // The leader makes ordinary backups. Catalog and events are each read in one repeatable-read transaction without a time

@@ -5,12 +5,25 @@ import (
 	"time"
 )
 
-// A new revision is looked for every revisionCheck, which gathers changes that are made together. It prompts at most one
-// backup in promptGap. Backups expire by their age, so these push no older one out.
-const revisionCheck, promptGap = time.Minute, 10 * time.Minute
+// revisionCheck is how often a new revision is looked for. It gathers changes that are made together, and leaves most of
+// a minute for the backup.
+const revisionCheck = 15 * time.Second
 
-// awaitDue returns when the next backup is due, or false when ctx ends.
-func (s *Service) awaitDue(ctx context.Context) bool {
+// Prompt has a backup made soon, even if the origin restarts first. Call it after a change that a restore must not undo.
+// It does nothing for nil.
+func (s *Service) Prompt() {
+	if !s.IsOn() {
+		return
+	}
+
+	s.prompting.Lock()
+	defer s.prompting.Unlock()
+	s.prompts++
+	s.store(promptsKey, s.prompts)
+}
+
+// awaitDue returns when the next backup is due, and whether only a new revision calls for it.
+func (s *Service) awaitDue(ctx context.Context) (isPrompt bool, _ error) {
 	var regular, check <-chan time.Time
 	if s.cfg.Every > 0 && s.IsOn() {
 		regular = time.After(s.wait())
@@ -20,30 +33,29 @@ func (s *Service) awaitDue(ctx context.Context) bool {
 	for {
 		select {
 		case <-ctx.Done():
-			return false
+			return false, ctx.Err()
 		case <-regular:
-			return true
+			return false, nil
 		case <-s.asked:
-			return true
+			return false, nil
 		case <-check:
 		}
 
-		if time.Since(s.promptedAt) >= promptGap && s.lacksRevision() {
-			s.promptedAt = time.Now()
-			return true
+		if s.lacksRevision() {
+			return true, nil
 		}
 	}
 }
 
-// wait returns the time until the next backup.
+// wait returns the time until the next regular backup.
 func (s *Service) wait() time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	switch {
 	case s.failed != "":
 		return min(s.retry, s.cfg.Every) // 0 after a restart, which may have brought the repair
-	case s.status.Last != nil && s.status.Last.Ended.Before(time.Now().Add(maxSkew)): // otherwise the clock was ahead
-		return max(0, time.Until(s.status.Last.Ended.Add(s.cfg.Every)))
+	case s.last.ID != "" && s.last.regularEnd().Before(time.Now().Add(maxSkew)): // otherwise the clock was ahead
+		return max(0, time.Until(s.last.regularEnd().Add(s.cfg.Every)))
 	}
 	return 0
 }
@@ -58,8 +70,11 @@ func (s *Service) lacksRevision() bool {
 }
 
 func (s *Service) revision() int {
+	s.prompting.Lock()
+	defer s.prompting.Unlock()
+
 	if s.cfg.Revision == nil {
-		return 0
+		return s.prompts
 	}
-	return s.cfg.Revision()
+	return s.prompts + s.cfg.Revision()
 }

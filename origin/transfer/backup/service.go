@@ -6,6 +6,7 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"net/http"
+	"slices"
 	"sync"
 	"time"
 
@@ -27,7 +28,7 @@ const (
 type ServiceConfig struct {
 	// MayPrune, if not nil, returns false while the database may be behind: expired backups can have what it lacks.
 	MayPrune func() bool
-	// Revision, if not nil, changes with whatever must not wait for the next regular backup.
+	// Revision, if not nil, grows with changes that are treated as calls of Prompt.
 	Revision func() int
 
 	// Open is nil while there is no destination, and Place names what it opens. MoveTo changes both, under Service.mu.
@@ -47,7 +48,8 @@ type Service struct {
 	metrics *Metrics
 	asked   chan struct{} // capacity 1
 
-	promptedAt time.Time // when a revision last began a backup; belongs to Run
+	prompting sync.Mutex // guards prompts, and orders the writes of its row
+	prompts   int        // counts the calls of Prompt
 
 	mu     sync.Mutex // guards the rest
 	status Status
@@ -94,6 +96,17 @@ type lastBackup struct {
 	Place     string `json:"place,omitempty"` // a digest of the destination
 	BeganAnew bool   `json:"began_anew,omitempty"`
 	Revision  int    `json:"revision,omitempty"` // from before it began
+	// Follows is set for a prompt backup: when the last regular one ended.
+	Follows time.Time `json:"follows,omitzero"`
+}
+
+func (l lastBackup) isPrompt() bool { return !l.Follows.IsZero() }
+
+func (l lastBackup) regularEnd() time.Time {
+	if l.isPrompt() {
+		return l.Follows
+	}
+	return l.Ended
 }
 
 // Summary summarizes a backup.
@@ -107,7 +120,8 @@ func (s Snapshot) Summary() Summary {
 	return out
 }
 
-var lastKey, failureKey = []byte("last"), []byte("failure")
+// The keys of the rows in ServiceConfig.State.
+const lastKey, failureKey, promptsKey = "last", "failure", "prompts"
 
 type storedFailure struct {
 	Reason string `json:"reason"`
@@ -120,7 +134,7 @@ func NewService(cfg ServiceConfig, m *Metrics) (*Service, error) {
 	s.exportInterval()
 
 	var failure storedFailure
-	for key, into := range map[string]any{string(lastKey): &s.last, string(failureKey): &failure} {
+	for key, into := range map[string]any{lastKey: &s.last, failureKey: &failure, promptsKey: &s.prompts} {
 		raw, err := cfg.State.Get([]byte(key))
 		if err != nil && fault.KindOf(err) != fault.NotFound {
 			return nil, fault.Wrap("origin/transfer/backup.NewService", err)
@@ -142,14 +156,17 @@ func NewService(cfg ServiceConfig, m *Metrics) (*Service, error) {
 
 // Run makes backups until ctx ends.
 func (s *Service) Run(ctx context.Context) error {
-	for s.awaitDue(ctx) {
-		s.make(ctx)
+	for {
+		isPrompt, err := s.awaitDue(ctx)
+		if err != nil {
+			return nil
+		}
+		s.make(ctx, isPrompt)
 	}
-	return nil
 }
 
 // make makes a backup and deletes expired ones.
-func (s *Service) make(ctx context.Context) {
+func (s *Service) make(ctx context.Context, isPrompt bool) {
 	ctx, abort := context.WithCancel(ctx)
 	defer abort()
 
@@ -157,6 +174,7 @@ func (s *Service) make(ctx context.Context) {
 	s.change(func(st *Status) {
 		select {
 		case <-s.asked: // this backup also answers a request that came with its due time
+			isPrompt = false
 		default:
 		}
 
@@ -170,7 +188,7 @@ func (s *Service) make(ctx context.Context) {
 	var done *Summary
 	var err error
 	if cfg.Open != nil {
-		done, err = s.create(ctx, cfg)
+		done, err = s.create(ctx, cfg, isPrompt)
 	}
 	if cfg.Open == nil || ctx.Err() != nil {
 		s.change(func(st *Status) {
@@ -214,11 +232,11 @@ func (s *Service) storeFailure(failure error) {
 
 // store may use the disk's reserve, because a full disk is when backups matter. If even that is gone, the backup still
 // counts, and a restart makes another.
-func (s *Service) store(key []byte, value any) {
+func (s *Service) store(key string, value any) {
 	raw, _ := json.Marshal(value) // has only text, numbers and the clock's times
 	err := s.cfg.State.Update(func(t *kv.Txn) error {
 		t.SetPriority(kv.Critical)
-		return t.Put(s.cfg.State, key, raw)
+		return t.Put(s.cfg.State, []byte(key), raw)
 	})
 	if err != nil {
 		s.cfg.Log.Warn("result of backup not stored", zap.Error(err))
@@ -248,7 +266,7 @@ func (s *Service) ask() {
 	}
 }
 
-func (s *Service) create(ctx context.Context, cfg ServiceConfig) (*Summary, error) {
+func (s *Service) create(ctx context.Context, cfg ServiceConfig, isPrompt bool) (*Summary, error) {
 	a, err := cfg.Open(ctx)
 	if err != nil {
 		return nil, err
@@ -258,24 +276,36 @@ func (s *Service) create(ctx context.Context, cfg ServiceConfig) (*Summary, erro
 		return nil, err
 	}
 
+	var previous lastBackup
+	s.change(func(*Status) { previous = s.last })
+	isPrompt = isPrompt && slices.Contains(earlier, previous.ID) // otherwise the destination has lost something
+
 	revision := s.revision()
-	made, err := a.Create(ctx, s.cfg.Source, func(p Progress) { s.change(func(st *Status) { st.Progress = &p }) })
+	report := func(p Progress) { s.change(func(st *Status) { st.Progress = &p }) }
+	made, err := a.create(ctx, s.cfg.Source, report, isPrompt)
 	if err != nil {
 		return nil, err
 	}
 	sum := made.Summary()
 	digest := sha256.Sum256([]byte(cfg.Place))
 	last := lastBackup{Summary: sum, Place: hex.EncodeToString(digest[:8]), Revision: revision}
-	s.change(func(*Status) {
-		last.BeganAnew = len(earlier) == 0 && last.Place == s.last.Place
-		s.last = last
-	})
+	last.BeganAnew = len(earlier) == 0 && last.Place == previous.Place
+	if isPrompt {
+		last.BeganAnew = previous.BeganAnew
+		last.Follows = previous.regularEnd()
+	}
+	s.change(func(*Status) { s.last = last })
 
 	s.cfg.Log.Info("backup made", zap.String("backup", sum.ID), zap.Int("videos", sum.Videos), zap.Int64("bytes", sum.Bytes), zap.Int64("sent", sum.Sent),
 		zap.Duration("took", sum.Ended.Sub(sum.Began)))
 	s.store(lastKey, last)
 
-	if s.cfg.Keep > 0 && (s.cfg.MayPrune == nil || s.cfg.MayPrune()) {
+	mayDelete := s.cfg.Keep > 0 && (s.cfg.MayPrune == nil || s.cfg.MayPrune())
+	switch {
+	case mayDelete && isPrompt && previous.isPrompt():
+		// Prune deletes its parts later, and also this record if the destination refuses now.
+		_ = a.objects.Delete(ctx, snapshotFolder+previous.ID)
+	case mayDelete && !isPrompt:
 		var n int
 		if n, err = a.Prune(ctx, s.cfg.Source.Node, s.cfg.Keep); n > 0 {
 			s.cfg.Log.Info("expired backups deleted", zap.Int("backups", n))
