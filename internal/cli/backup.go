@@ -109,7 +109,7 @@ Without this key nothing can be restored, so keep a copy of it elsewhere.`,
 		Example: "  streamgate backup key /var/lib/streamgate/secrets/backup.key\n  streamgate backup create\n  streamgate backup verify --read-all"}
 	cmd.PersistentFlags().BoolVar(&api.JSON, "json", false, "print JSON")
 	cmd.AddCommand(backupKeyCmd(d, api), backupCreateCmd(d, api), backupListCmd(d, api), backupVerifyCmd(d, api),
-		backupRestoreCmd(d, api), backupActivateCmd(d, api))
+		backupRestoreCmd(d, api), backupActivateCmd(d, api), backupDeclineCmd(api))
 	return cmd
 }
 
@@ -284,3 +284,19 @@ func printProblems(w io.Writer, all []BackupProblem, more int) {
 
 // errIncomplete ends a command that has printed what is missing.
 var errIncomplete = errors.New("the backup is incomplete")
+
+func backupDeclineCmd(api *kit.API) *cobra.Command {
+	return &cobra.Command{Use: "decline", Short: "Sell without backups", Args: cobra.NoArgs,
+		Long: `Let the site sell without backups, and end the failure of the check 'backups'. If the server is lost,
+so are its videos, customers and keys, unless you protect it by other means.
+
+A new site takes no real money until a backup has succeeded, or you have run this with the admin token.`,
+		Example: "  streamgate backup decline",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if err := api.Call(cmd.Context(), "POST", "/v1/setup/backups:decline", nil, nil); err != nil {
+				return err
+			}
+			fmt.Fprintln(api.Err, "Backups are declined. The site sells without them.")
+			return nil
+		}}
+}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/model/check"
 	"github.com/streamgate/streamgate/origin/events/alert"
+	"github.com/streamgate/streamgate/origin/transfer/backup"
 )
 
 // lateFactor times the interval without a complete backup is too long, even if none has failed.
@@ -16,8 +17,7 @@ func (f facts) checkBackups() alert.Finding {
 	const makeOne = "run 'streamgate backup create'"
 	h := f.backups
 	if h == nil {
-		return finding(name, check.Off, "backups are off, so videos and customers would be lost with the server",
-			problem{"no destination is configured", f.inStudio("enters a bucket", "set backup.url and backup.key_file (docs/runbooks/restore.md)")})
+		return f.checkNoBackups()
 	}
 
 	last := "there is no complete backup yet"
@@ -62,4 +62,30 @@ func (f facts) checkBackups() alert.Finding {
 	}
 
 	return ok(name, "backups are made", last)
+}
+
+// checkNoBackups fails until an owner has chosen, except on a new site that is still being tried out.
+func (f facts) checkNoBackups() alert.Finding {
+	const name = check.Backups
+	const atRisk = "backups are off, so videos and customers would be lost with the server"
+	const onHold = "the site takes no real money until a backup has succeeded, or an owner has declined backups"
+	turnOn := f.inStudio("enters a bucket", "set backup.url and backup.key_file (docs/runbooks/restore.md)")
+	undecided := problem{"no destination is configured",
+		turnOn + ". To sell without backups, an owner declines them under Setup, or with 'streamgate backup decline'"}
+
+	switch {
+	case f.isPassive():
+		return finding(name, check.Off, atRisk, problem{"no destination is configured", turnOn})
+	case f.choice == backup.Declined:
+		return finding(name, check.Off, atRisk, problem{"an owner has declined backups", turnOn})
+	case f.cardsAwaitBackup():
+		return finding(name, check.Failing, onHold, undecided)
+	case f.choice == backup.Awaited:
+		return finding(name, check.Off, onHold, undecided)
+	}
+	return finding(name, check.Failing, atRisk, undecided)
+}
+
+func (f facts) cardsAwaitBackup() bool {
+	return f.choice == backup.Awaited && f.cards != nil && f.cards.Account != nil && f.cards.Account.Live
 }

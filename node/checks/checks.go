@@ -94,6 +94,7 @@ type facts struct {
 	mail     *mail.Health
 	backups  *backup.Health
 	webhooks []webhook.Health
+	choice   backup.Choice // about backups
 
 	unsold []model.OfferPlan // prices by card that lack videos
 }
@@ -127,6 +128,7 @@ func (s *Site) Look(ctx context.Context) []alert.Finding {
 	if s.Mail.IsOn() {
 		f.mail = new(s.Mail.Health())
 	}
+	f.choice = s.Backups.Choice()
 	if s.Backups.IsOn() {
 		f.backups = new(s.Backups.Health())
 	}

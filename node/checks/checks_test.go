@@ -152,8 +152,10 @@ func TestEachCauseFailsOneCheckAndNamesItsRemedy(t *testing.T) {
 		isPaused bool
 	}{
 		"all is well": {cause: func(*facts) {}, says: "enough for about 4900 passes"},
-		"nothing is set up": {cause: func(f *facts) { f.chains, f.payments, f.cards, f.mail, f.backups = nil, nil, nil, nil, nil },
-			notOK: "chain off, paying_account off, cards off, mail off, backups off"},
+		"nothing is set up": {cause: func(f *facts) {
+			f.chains, f.payments, f.cards, f.mail, f.backups = nil, nil, nil, nil, nil
+			f.choice = backup.Awaited
+		}, notOK: "chain off, paying_account off, cards off, mail off, backups off"},
 
 		"refused provider key": {cause: refuseKey, isPaused: true,
 			notOK: "chain failing, paying_account warning, cards warning, nodes warning", says: "rpc.example.net: Must be authenticated!"},

@@ -141,6 +141,9 @@ func (f facts) checkCards(others []alert.Finding) alert.Finding {
 		return finding(name, check.Failing, "a buyer has paid, and has no pass", withoutPass)
 	case h.PassFails:
 		return finding(name, check.Failing, "a refund or a cancellation has not taken effect", problem{h.Problem, seeOrders})
+	case f.cardsAwaitBackup():
+		return finding(name, check.Warning, "nothing is sold by card before the first backup",
+			problem{"a live key is connected, and no backup has succeeded yet", "see the check of backups"})
 	case h.Behind > maxBehind:
 		return finding(name, check.Failing, "payments by card are applied late",
 			problem{"news from Stripe has waited for " + paystatus.Rough(h.Behind), "see docs/runbooks/payments.md"})

@@ -20,9 +20,6 @@ import (
 func (r *role) buildBackups() error {
 	c := r.Conf.Backup
 	r.parts.AddCheck(r.withoutBackups)
-	if c.URL == "" && !r.Conf.Origin.StudioSetup {
-		return nil
-	}
 	if r.FileConf.Backup.URL != "" {
 		if err := backup.CheckPlace(c); err != nil {
 			return err
@@ -38,6 +35,7 @@ func (r *role) buildBackups() error {
 	s, err := backup.NewService(backup.ServiceConfig{
 		Open:     r.backupOpener(c),
 		Revision: r.collectionsRevision,
+		IsEmpty:  r.catalog.Empty() && r.collectionsRevision() == 0,
 		Source:   source, Every: c.Every, Keep: c.Keep, MayPrune: mayPrune, Place: c.URL, State: r.rows.Bucket("backup"), Log: log,
 	}, backup.NewMetrics(r.Metrics))
 	if err != nil {
@@ -58,6 +56,15 @@ func (r *role) collectionsRevision() int {
 	return r.passes.Collections.Revision()
 }
 
+// checkLivePayments fails while the site must take no real money.
+func (r *role) checkLivePayments() error {
+	if r.checked.Backups.Choice() != backup.Awaited {
+		return nil
+	}
+	return fault.New("node/origin", fault.Conflict, "this site takes no real money before its first backup: an owner sets up backups, "+
+		"or declines them, under Setup in the studio or with 'streamgate backup decline'")
+}
+
 // backupOpener returns backup.ServiceConfig.Open, which is nil without a destination.
 func (r *role) backupOpener(c conf.Backup) func(context.Context) (*backup.Archive, error) {
 	if c.URL == "" {
@@ -70,7 +77,7 @@ func (r *role) backupOpener(c conf.Backup) func(context.Context) (*backup.Archiv
 
 // withoutBackups warns once an origin that makes no backups has videos to lose.
 func (r *role) withoutBackups() []health.Reason {
-	if r.checked.Backups.IsOn() || r.catalog.Empty() {
+	if r.checked.Backups.IsOn() || r.checked.Backups.Choice() == backup.Declined || r.catalog.Empty() {
 		return nil
 	}
 

@@ -20,10 +20,7 @@ func TestOriginWithoutBackupsWarnsOnceItHasAVideo(t *testing.T) {
 	if r.catalog, err = catalog.Open(catalog.Config{}, db); err != nil {
 		t.Fatal(err)
 	}
-	if err := r.buildBackups(); err != nil || len(r.parts.Checks) != 1 {
-		t.Fatalf("%d checks, %v", len(r.parts.Checks), err)
-	}
-	check := r.parts.Checks[0]
+	check := r.withoutBackups
 	if got := check(); len(got) != 0 {
 		t.Errorf("without videos: %+v", got)
 	}

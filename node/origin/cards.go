@@ -41,7 +41,8 @@ func (r *role) buildCards() (err error) {
 	cfg := cards.Config{Store: r.rows.Bucket("cards"), Passes: r.passes, Secrets: r.cardKeys.secrets, Key: r.cardKeys.signing,
 		APIURL: o.Cards.URL(), PollInterval: o.Cards.Poll(), PublicURL: strings.TrimSuffix(o.PublicURL, "/"),
 		IsTestChain: chains.IsTest, Tell: r.stream.events.Append, Log: r.Log.Named("cards"), TokensOf: cluster{r}.tokensOf,
-		Includes: r.catalog.Includes, VideosOf: r.catalog.VideosOf, WhyPaused: r.checked.WhyPaused, TermsURL: r.termsURL}
+		Includes: r.catalog.Includes, VideosOf: r.catalog.VideosOf, WhyPaused: r.checked.WhyPaused, TermsURL: r.termsURL,
+		CheckLive: r.checkLivePayments}
 	if r.outbox != nil {
 		cfg.Mail = r.outbox
 	}

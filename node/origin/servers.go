@@ -141,7 +141,7 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 		Proxies: c.TrustedProxies.Networks(), Origins: c.AllowedOrigins, ReadGate: r.readGate, Ready: r.Health.Ready,
 		CheckTestGate: r.checkTestGate, IsTestChain: chains.IsTest, PublicURL: strings.TrimSuffix(c.PublicURL, "/"),
 		Limits:          api.Limits{Bytes: c.MaxUploadBytes, Duration: longest, Pixels: pixels},
-		MaxArchiveBytes: c.QuotaBytes, Ingest: c.Ingest(), AV1: c.AV1, StripeStandIn: c.Cards.IsStandIn(),
+		MaxArchiveBytes: c.QuotaBytes, Ingest: c.Ingest(), AV1: c.AV1, StripeStandIn: c.Cards.IsStandIn(), CheckLive: r.checkLivePayments,
 		Around: func(h http.Handler) http.Handler { return r.Restored.Answer(promptingFor(h, r.promptBackup)) },
 		Log:    r.Log},
 		api.Parts{

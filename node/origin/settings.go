@@ -13,6 +13,7 @@ import (
 	"github.com/streamgate/streamgate/node/providers"
 	"github.com/streamgate/streamgate/node/settings"
 	"github.com/streamgate/streamgate/origin/shop/mail/relay"
+	"github.com/streamgate/streamgate/origin/transfer/backup"
 )
 
 // sharedSetupKey is the row with a sealed copy of the studio's settings, for the origin that leads next.
@@ -67,6 +68,8 @@ type settable struct {
 func (s settable) IsLive() bool { return len(s.shows.Running()) > 0 }
 
 func (s settable) SiteName() string { return s.siteNamer()() }
+
+func (s settable) Backups() *backup.Service { return s.checked.Backups }
 
 func (s settable) Refusal() error { return s.Restored.Refusal() }
 

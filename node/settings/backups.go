@@ -67,6 +67,9 @@ func (s *Service) RemoveBackups(ctx context.Context) (setup.Detail, error) {
 	return nil, s.carryOut(ctx, change{edit: edit, use: s.node.UseBackups})
 }
 
+// DeclineBackups lets the site sell without backups. It needs no origin.studio_setup.
+func (s *Service) DeclineBackups() error { return s.node.Backups().Decline() }
+
 func readBucket(in setup.BucketEntry) (studio.Bucket, error) {
 	b := studio.Bucket{Region: strings.ToLower(strings.TrimSpace(in.Region)), Name: strings.TrimSpace(in.Bucket),
 		Prefix: strings.Trim(in.Prefix, "/ "), AccessKey: unwrap(in.AccessKey), SecretKey: unwrap(in.SecretKey)}

@@ -11,6 +11,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/origin/api"
 	"github.com/streamgate/streamgate/origin/api/setup"
+	"github.com/streamgate/streamgate/origin/transfer/backup"
 )
 
 // Describe returns what is in effect, without secrets.
@@ -20,6 +21,7 @@ func (s *Service) Describe(ctx context.Context) setup.Site {
 	out := setup.Site{Enabled: c.Origin.StudioSetup, Node: c.Node.Name, Restarting: s.restarting.Load(),
 		HasPayingKey: studio.PayingKeyFile(s.file) != "", Chains: []setup.Chain{},
 		Mail: describeMail(c.Origin.Mail, saved), Backups: describeBackups(c.Backup, saved)}
+	out.Backups.Declined = s.node.Backups().Choice() == backup.Declined
 
 	for _, id := range chains.Offered() {
 		out.KnownChains = append(out.KnownChains, nameChain(conf.Chain{ID: id}))

@@ -21,6 +21,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/api"
 	"github.com/streamgate/streamgate/origin/api/setup"
+	"github.com/streamgate/streamgate/origin/transfer/backup"
 )
 
 // testWithin bounds the test of an entry, so that its result arrives before the request's deadline.
@@ -45,6 +46,8 @@ type Node interface {
 	UseChains(conf.Config) error
 	UseMail(conf.Config) error
 	UseBackups(conf.Config) error
+	// Backups keeps the owners' choice to go without them.
+	Backups() *backup.Service
 	// Restart builds the node's roles again. It does not wait.
 	Restart()
 }

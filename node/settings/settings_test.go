@@ -22,6 +22,7 @@ import (
 	nodesetup "github.com/streamgate/streamgate/node/setup"
 	"github.com/streamgate/streamgate/origin/api"
 	"github.com/streamgate/streamgate/origin/api/setup"
+	"github.com/streamgate/streamgate/origin/transfer/backup"
 	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
@@ -44,6 +45,7 @@ func (n *fakeNode) SiteName() string               { return "Yard" }
 func (n *fakeNode) Store(studio.Settings) error    { return n.note("store") }
 func (n *fakeNode) UseChains(conf.Config) error    { return n.note("chains") }
 func (n *fakeNode) UseMail(conf.Config) error      { return n.note("mail") }
+func (n *fakeNode) Backups() *backup.Service       { return nil }
 func (n *fakeNode) UseBackups(conf.Config) error   { return n.note("backups") }
 func (n *fakeNode) Restart()                       { _ = n.note("restart") }
 

@@ -11,6 +11,7 @@ import (
 
 	"go.uber.org/zap"
 
+	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/node/demo/fakestripe"
@@ -44,7 +45,7 @@ func (w *origin) cards(db *kv.DB, collections *passes.Service) *cards.Service {
 	must(w.t, err)
 	s, err := cards.Open(cards.Config{Store: db.Bucket("cards"), Passes: collections, Secrets: secrets, Key: []byte("key"), APIURL: server.URL,
 		PublicURL: "https://localhost", PollInterval: time.Hour, IsTestChain: func(id model.ChainID) bool { return id == 31337 },
-		Tell: w.events.Append, Log: zap.NewNop()})
+		Tell: w.events.Append, Log: zap.NewNop(), CheckLive: w.checkLive})
 	must(w.t, err)
 	w.catalog.SellWith(catalog.Seller{Prices: s, Sale: collections.Sales.Find, IsManaged: collections.Collections.Made})
 	return s
@@ -113,6 +114,36 @@ func TestStripesSecretsAreInNoAnswerAndNoRow(t *testing.T) {
 	if !bytes.Contains(said, []byte("sealed_key")) || !bytes.Contains(said, []byte("publishable key")) {
 		t.Errorf("the search has missed the account's row, or a refusal: %.500s", said)
 	}
+}
+
+func (w *origin) checkLive() error {
+	if w.awaitsBackup.Load() {
+		return fault.New("test", fault.Conflict, "no real money before the first backup")
+	}
+	return nil
+}
+
+func TestNewSiteTakesNoRealMoneyBeforeItsFirstBackup(t *testing.T) {
+	w := open(t, cluster{})
+	w.awaitsBackup.Store(true)
+	w.connect(liveKey)
+	var sale struct{ ID string }
+	w.want(200, &sale, "POST", crewPath+"/card_sales", `{"price":"9 EUR"}`)
+	w.schedule()
+
+	checkout := `{"sale":"` + sale.ID + `","wallet":"` + ada + `"}`
+	onChain := func(chain int, wei string) string {
+		return fmt.Sprintf(`{"chain":%d,"pass":%q,"creator":%q,"number":5,"price_wei":%q}`, chain, crew, ada, wei)
+	}
+	w.wantProblem(503, "nothing was charged", "POST", "/v1/checkouts", checkout)
+	w.wantProblem(409, "first backup", "POST", crewPath+"/sales", `{"creator":"`+ada+`","number":5,"price_wei":"5"}`)
+	w.wantProblem(409, "first backup", "POST", "/v1/sales:prepare", onChain(8453, "5"))
+	w.want(200, nil, "POST", "/v1/sales:prepare", onChain(8453, "0"))
+	w.want(200, nil, "POST", "/v1/sales:prepare", onChain(31337, "5"))
+
+	w.awaitsBackup.Store(false)
+	w.want(200, nil, "POST", "/v1/checkouts", checkout)
+	w.want(200, nil, "POST", "/v1/sales:prepare", onChain(8453, "5"))
 }
 
 func TestATestKeySellsNothingOnARealChain(t *testing.T) {

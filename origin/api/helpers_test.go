@@ -74,25 +74,26 @@ var wallet = model.Wallet{1, 2, 3}
 
 // origin is an origin that serves the creators' API on loopback.
 type origin struct {
-	money    *moneygrant.Registry
-	stripe   *fakestripe.Server
-	db       *kv.DB
-	t        *testing.T
-	catalog  *catalog.Catalog
-	store    *store.Store
-	uploads  *upload.Server
-	archive  *archive.Archiver
-	inbox    *archive.Inbox
-	secrets  *crypt.Keys
-	accounts *account.Accounts
-	reg      *prometheus.Registry
-	videos   *videos
-	url      string // base URL of the API
-	posters  *poster.Posters
-	events   *streams.Stream
-	ca       *tlsutil.Authority
-	client   *http.Client // a creator's client
-	stop     func()       // stops the server and waits
+	awaitsBackup atomic.Bool
+	money        *moneygrant.Registry
+	stripe       *fakestripe.Server
+	db           *kv.DB
+	t            *testing.T
+	catalog      *catalog.Catalog
+	store        *store.Store
+	uploads      *upload.Server
+	archive      *archive.Archiver
+	inbox        *archive.Inbox
+	secrets      *crypt.Keys
+	accounts     *account.Accounts
+	reg          *prometheus.Registry
+	videos       *videos
+	url          string // base URL of the API
+	posters      *poster.Posters
+	events       *streams.Stream
+	ca           *tlsutil.Authority
+	client       *http.Client // a creator's client
+	stop         func()       // stops the server and waits
 
 	activity   *activity.Tracker
 	statistics *statistics.Store
@@ -181,8 +182,8 @@ func (w *origin) serve(db *kv.DB, m *rest.Metrics, cl cluster) {
 	server, err := api.New(api.Config{
 		Listener: l, TLS: certs.Public(), Token: token, Origins: []string{"https://studio.example"}, ReadGate: readGate, Streams: 2, MaxArchiveBytes: 1 << 20,
 		Ingest:      []string{"rtmps://origin.example:1936/live"},
-		IsTestChain: func(id model.ChainID) bool { return id == 31337 },
-		Limits:      api.Limits{Bytes: 64 << 30, Duration: 6 * time.Hour, Pixels: 8192 * 4608},
+		IsTestChain: func(id model.ChainID) bool { return id == 31337 }, CheckLive: w.checkLive,
+		Limits: api.Limits{Bytes: 64 << 30, Duration: 6 * time.Hour, Pixels: 8192 * 4608},
 	}, api.Parts{Videos: w.videos, Posters: w.posters, Captions: texttrack.Tracks{Catalog: w.catalog, Setter: w.videos, Blobs: w.store, Keys: w.secrets},
 		Shows: w.shows(t, db), Transcriber: transcriber,
 		Downloads: content, Fetcher: fetch.New(fetch.Config{Networks: []netip.Prefix{netip.MustParsePrefix("127.0.0.1/32")}}, w.uploads, addresses),

@@ -169,6 +169,7 @@ var sameCalls = []struct{ rpc, route, body, message string }{
 	{"SetupService.SetMailServer", "PUT /v1/setup/mail", `{"host":"a","from":"b","test_to":"c"}`, `{"host":"a","from":"b","test_to":"c"}`},
 	{"SetupService.RemoveMailServer", "DELETE /v1/setup/mail", ``, `{}`},
 	{"SetupService.SetBackupBucket", "PUT /v1/setup/backups", `{"bucket":"films"}`, `{"bucket":"films"}`},
+	{"SetupService.DeclineBackups", "POST /v1/setup/backups:decline", ``, `{}`},
 	{"SetupService.RemoveBackupBucket", "DELETE /v1/setup/backups", ``, `{}`},
 	{"CheckService.GetChecks", "GET /v1/checks?fields=checks", ``, `{"fields":"checks"}`},
 	{"CheckService.RetryChecks", "POST /v1/checks:retry", ``, `{}`},

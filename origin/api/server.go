@@ -70,6 +70,8 @@ type Config struct {
 	CheckTestGate func(json.RawMessage) error
 	// IsTestChain reports whether a chain's tokens have no value. Nil stands for all chains.
 	IsTestChain func(model.ChainID) bool
+	// CheckLive, if it is not nil, fails while the site must take no real money. It needs IsTestChain.
+	CheckLive func() error
 	// PublicURL is the address of this origin for people, without a slash at the end. If it is empty,
 	// links name the host of the request.
 	PublicURL string
@@ -206,7 +208,7 @@ func New(cfg Config, parts Parts) (*Server, error) {
 	s.shop = shop.Handlers{Passes: s.Passes, Cards: s.Cards, Mail: s.Mail, Logins: s.Logins, Labels: s.Labels, Customers: s.Customers,
 		Accounts: s.Accounts, Cluster: s.Cluster, Offers: s.Shop, Videos: s.Videos, GetSeries: s.Series.GetSeries,
 		ClaimPage: s.studio(Studio.ClaimPage), PageURL: s.pageURL, ReadJPEG: s.readJPEG, Money: s.Money,
-		PublicURL: cfg.PublicURL, IsTestChain: cfg.IsTestChain, StripeStandIn: cfg.StripeStandIn}
+		PublicURL: cfg.PublicURL, IsTestChain: cfg.IsTestChain, StripeStandIn: cfg.StripeStandIn, CheckLive: cfg.CheckLive}
 
 	all, err := calls()
 	if err != nil {

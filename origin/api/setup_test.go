@@ -44,6 +44,11 @@ func (c *setupCounter) SetBackups(context.Context, setup.BucketEntry) (setup.Det
 	return c.count()
 }
 
+func (c *setupCounter) DeclineBackups() error {
+	_, err := c.count()
+	return err
+}
+
 func (c *setupCounter) RemoveBackups(context.Context) (setup.Detail, error) { return c.count() }
 
 var setupChanges = [][3]string{
@@ -53,6 +58,7 @@ var setupChanges = [][3]string{
 	{"DELETE", "/v1/setup/mail", ""},
 	{"PUT", "/v1/setup/backups", `{"bucket":"films"}`},
 	{"DELETE", "/v1/setup/backups", ""},
+	{"POST", "/v1/setup/backups:decline", ""},
 }
 
 // wantSetup checks that a caller can make every change, or that each is refused with a type of problem.

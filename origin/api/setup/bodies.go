@@ -67,6 +67,7 @@ type Backups struct {
 	Source     Source `json:"source"`
 	Overridden bool   `json:"overridden"`
 	HasKey     bool   `json:"has_key"`
+	Declined   bool   `json:"declined"`
 	Endpoint   string `json:"endpoint"`
 	Region     string `json:"region"`
 	Bucket     string `json:"bucket"`

@@ -22,6 +22,7 @@ type Service interface {
 	RemoveMail(context.Context) (Detail, error)
 	SetBackups(context.Context, BucketEntry) (Detail, error)
 	RemoveBackups(context.Context) (Detail, error)
+	DeclineBackups() error
 }
 
 // Detail is for the audit line of a change, also of one that has failed. It has no secret.
@@ -45,6 +46,7 @@ func (s Handlers) Routes() []rest.Route {
 		{Pattern: "DELETE /v1/setup/mail", Scope: owners, Handle: s.change(s.removeMail), Action: "setup.removeMail"},
 		{Pattern: "PUT /v1/setup/backups", Scope: owners, Handle: s.change(s.setBackups), Action: "setup.setBackups", Secret: true},
 		{Pattern: "DELETE /v1/setup/backups", Scope: owners, Handle: s.change(s.removeBackups), Action: "setup.removeBackups"},
+		{Pattern: "POST /v1/setup/backups:decline", Scope: owners, Handle: s.change(s.declineBackups), Action: "setup.declineBackups"},
 	}
 }
 
@@ -124,6 +126,10 @@ func (s Handlers) setBackups(w http.ResponseWriter, r *http.Request) (Detail, er
 
 func (s Handlers) removeBackups(_ http.ResponseWriter, r *http.Request) (Detail, error) {
 	return s.Service.RemoveBackups(r.Context())
+}
+
+func (s Handlers) declineBackups(http.ResponseWriter, *http.Request) (Detail, error) {
+	return nil, s.Service.DeclineBackups()
 }
 
 // notConfirmed is the error for an owner who is not confirmed.

@@ -68,6 +68,11 @@ func (s *Handlers) termsOf(ctx context.Context, chain model.ChainID, t saleTerms
 
 	hasWei := strings.Trim(t.PriceWei, "0") != ""
 	hasPrice := hasWei || t.Price != nil
+	if hasPrice && s.CheckLive != nil && !s.IsTestChain(chain) { // once it is deployed, anybody can pay the contract
+		if err := s.CheckLive(); err != nil {
+			return passes.Terms{}, err
+		}
+	}
 	if hasPrice && !creator.IsZero() {
 		if err := s.Cluster.CheckPayee(ctx, chain, "/creator", creator); err != nil {
 			return passes.Terms{}, err

@@ -102,4 +102,5 @@ type Handlers struct {
 	PublicURL     string
 	IsTestChain   func(model.ChainID) bool
 	StripeStandIn bool
+	CheckLive     func() error
 }

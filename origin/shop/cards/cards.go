@@ -37,8 +37,8 @@ type Sealer interface {
 	Open(sealed []byte, about string) ([]byte, error)
 }
 
-// Config configures a Service. All fields but Transport, PublicURL, Mail, TermsURL, TokensOf, Includes, VideosOf and WhyPaused
-// are required.
+// Config configures a Service. All fields but Transport, PublicURL, Mail, TermsURL, TokensOf, Includes, VideosOf, WhyPaused
+// and CheckLive are required.
 type Config struct {
 	Store        Store
 	Passes       *passes.Service
@@ -61,6 +61,8 @@ type Config struct {
 	VideosOf func(model.TokenRef) (plays, hasAny bool, _ error)
 	// WhyPaused says why the passes of a chain cannot be delivered or used now, and is empty if they can.
 	WhyPaused func(model.ChainID) string
+	// CheckLive fails while the site must take no real money.
+	CheckLive func() error
 }
 
 // Service sells passes by card. Safe for concurrent use.

@@ -127,6 +127,12 @@ func (s *Service) hasRival() bool {
 
 // checkUsable fails while a buyer could pay, but would not get a pass or could not use it.
 func (s *Service) checkUsable(chain model.ChainID) error {
+	if a, _ := s.connected(); a.Live && s.cfg.CheckLive != nil {
+		if err := s.cfg.CheckLive(); err != nil {
+			return err
+		}
+	}
+
 	switch {
 	case s.isReadRefused():
 		return errUnreadable

@@ -57,6 +57,7 @@ type running struct {
 	archive  *backup.Archive
 	revision atomic.Int32
 	stop     func()
+	isEmpty  bool
 }
 
 func simulate(t *testing.T, test func(*testing.T, *running)) {
@@ -74,7 +75,7 @@ func (r *running) restart() {
 
 	var err error
 	r.Service, err = backup.NewService(backup.ServiceConfig{Source: r.source(), State: r.db.Bucket("backup"), Log: zap.NewNop(),
-		Every: time.Hour, Keep: 48 * time.Hour, Revision: func() int { return int(r.revision.Load()) },
+		IsEmpty: r.isEmpty, Every: time.Hour, Keep: 48 * time.Hour, Revision: func() int { return int(r.revision.Load()) },
 		Open: func(context.Context) (*backup.Archive, error) { return r.archive, nil }}, backup.NewMetrics(prometheus.NewRegistry()))
 	if err != nil {
 		r.t.Fatal(err)

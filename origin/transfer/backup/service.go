@@ -35,6 +35,9 @@ type ServiceConfig struct {
 	Open  func(context.Context) (*Archive, error)
 	Place string
 
+	// IsEmpty says that the site has neither videos nor passes. Without a backup, it then counts as new.
+	IsEmpty bool
+
 	Source Source
 	Every  time.Duration // 0 for backups on request alone
 	Keep   time.Duration // 0 for ever
@@ -54,6 +57,7 @@ type Service struct {
 	mu     sync.Mutex // guards the rest
 	status Status
 	last   lastBackup
+	choice Choice
 	abort  func()        // cancels the running backup
 	failed string        // why the last backup that has ended is incomplete; empty if it is not
 	retry  time.Duration // the pause after it
@@ -121,7 +125,7 @@ func (s Snapshot) Summary() Summary {
 }
 
 // The keys of the rows in ServiceConfig.State.
-const lastKey, failureKey, promptsKey = "last", "failure", "prompts"
+const lastKey, failureKey, promptsKey, choiceKey = "last", "failure", "prompts", "choice"
 
 type storedFailure struct {
 	Reason string `json:"reason"`
@@ -134,7 +138,8 @@ func NewService(cfg ServiceConfig, m *Metrics) (*Service, error) {
 	s.exportInterval()
 
 	var failure storedFailure
-	for key, into := range map[string]any{lastKey: &s.last, failureKey: &failure, promptsKey: &s.prompts} {
+	rows := map[string]any{lastKey: &s.last, failureKey: &failure, promptsKey: &s.prompts, choiceKey: &s.choice}
+	for key, into := range rows {
 		raw, err := cfg.State.Get([]byte(key))
 		if err != nil && fault.KindOf(err) != fault.NotFound {
 			return nil, fault.Wrap("origin/transfer/backup.NewService", err)
@@ -150,6 +155,9 @@ func NewService(cfg ServiceConfig, m *Metrics) (*Service, error) {
 	}
 	if failure.After == s.last.ID {
 		s.failed = failure.Reason
+	}
+	if cfg.IsEmpty && s.last.ID == "" && s.choice == Expected {
+		s.choose(Awaited)
 	}
 	return s, nil
 }
@@ -233,14 +241,17 @@ func (s *Service) storeFailure(failure error) {
 // store may use the disk's reserve, because a full disk is when backups matter. If even that is gone, the backup still
 // counts, and a restart makes another.
 func (s *Service) store(key string, value any) {
+	if err := s.put(key, value); err != nil {
+		s.cfg.Log.Warn("result of backup not stored", zap.Error(err))
+	}
+}
+
+func (s *Service) put(key string, value any) error {
 	raw, _ := json.Marshal(value) // has only text, numbers and the clock's times
-	err := s.cfg.State.Update(func(t *kv.Txn) error {
+	return s.cfg.State.Update(func(t *kv.Txn) error {
 		t.SetPriority(kv.Critical)
 		return t.Put(s.cfg.State, []byte(key), raw)
 	})
-	if err != nil {
-		s.cfg.Log.Warn("result of backup not stored", zap.Error(err))
-	}
 }
 
 // Health returns what the service has done.
@@ -294,7 +305,10 @@ func (s *Service) create(ctx context.Context, cfg ServiceConfig, isPrompt bool) 
 		last.BeganAnew = previous.BeganAnew
 		last.Follows = previous.regularEnd()
 	}
-	s.change(func(*Status) { s.last = last })
+	s.change(func(*Status) {
+		s.last = last
+		s.choose(Expected)
+	})
 
 	s.cfg.Log.Info("backup made", zap.String("backup", sum.ID), zap.Int("videos", sum.Videos), zap.Int64("bytes", sum.Bytes), zap.Int64("sent", sum.Sent),
 		zap.Duration("took", sum.Ended.Sub(sum.Began)))

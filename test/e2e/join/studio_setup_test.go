@@ -216,9 +216,13 @@ func TestSiteIsFinishedThroughTheAPIAndRestored(t *testing.T) {
 	wait.Until(t, "the outbox uses the server", func() bool { return len(box.Messages()) >= 2 })
 
 	t.Log("backups")
+	m.awaitAnswer("/v1/checks", "takes no real money")
+	m.must("backup", "decline")
+	m.awaitAnswer("/v1/checks", "an owner has declined backups")
 	m.want(200, `"bucket":"fake"`, "PUT", "/v1/setup/backups",
 		fmt.Sprintf(`{"endpoint":%q,"bucket":"fake","prefix":"prefix","access_key":"id-%s","secret_key":"key-%[2]s"}`, endpoint, secretWord))
 	m.awaitCheck("backups", "ok")
+	m.want(200, `"declined":false`, "GET", "/v1/setup", "")
 	m.must("backup", "create", "--config", m.config())
 	m.must("backup", "verify", "--config", m.config())
 	m.want(200, `"action":"setup.setBackups"`, "GET", "/v1/audit", "")

@@ -93,9 +93,6 @@ step('the site makes a backup before it has the pass that it sells', async () =>
     'echo rk_test_demo >stripe.key; streamgate cards connect --key-file stripe.key; streamgate alerts set owner@example.org',
   );
   backup = (await server.cli('backup create')).id;
-
-  // The first pass may have prompted a backup, and the next would then follow only after ten minutes.
-  await server.run('systemctl restart streamgate');
   await awaitCheck(server, 'cards', 'ok');
 });
 

@@ -48,6 +48,7 @@ export type Name =
   | 'createVideo'
   | 'createWebhook'
   | 'decideGateForMany'
+  | 'declineBackups'
   | 'deleteOffer'
   | 'deleteSeries'
   | 'deleteTrace'

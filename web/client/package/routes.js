@@ -36,6 +36,7 @@ export const routes = {
   createVideo: {"method":"POST","path":"/v1/videos","once":true},
   createWebhook: {"method":"POST","path":"/v1/webhooks"},
   decideGateForMany: {"method":"POST","path":"/v1/gates:decide","harmless":true},
+  declineBackups: {"method":"POST","path":"/v1/setup/backups:decline","once":true},
   deleteOffer: {"method":"DELETE","path":"/v1/videos/{video}/offer","once":true},
   deleteSeries: {"method":"DELETE","path":"/v1/series/{series}","once":true},
   deleteTrace: {"method":"DELETE","path":"/v1/videos/{video}/traces/{trace}","once":true},

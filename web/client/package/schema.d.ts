@@ -2183,6 +2183,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/setup/backups:decline": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Sell without backups
+         * @description A new site takes no live payment until a backup has succeeded, or an owner has declined backups. The choice ends with the next backup. This needs no `origin.studio_setup`.
+         */
+        post: operations["declineBackups"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/shows": {
         parameters: {
             query?: never;
@@ -7724,6 +7744,8 @@ export interface components {
             region: string;
             bucket: string;
             prefix: string;
+            /** @description An owner has chosen to sell without backups. */
+            declined: boolean;
         };
         /** @description A new provider, or a saved one. Set one of the two fields. */
         ProviderEntry: {
@@ -13464,6 +13486,30 @@ export interface operations {
         };
     };
     removeBackupBucket: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description What this origin needs from others. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SiteSetup"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    declineBackups: {
         parameters: {
             query?: never;
             header?: {

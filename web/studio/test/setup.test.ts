@@ -25,6 +25,7 @@ const backups: Setup['backups'] = {
   source: 'studio',
   overridden: false,
   has_key: true,
+  declined: false,
   endpoint: 'https://s3.example.net',
   region: '',
   bucket: 'films',
@@ -53,6 +54,11 @@ describe('the steps', () => {
   it('are not done while their check fails', () => {
     expect(left({ checks: [...complete.checks, { name: 'chain', state: 'failing' }] })).toEqual(['chain']);
     expect(headingOf(steps({ checks: [{ name: 'chain', state: 'failing' }] }))).toBe('Something needs your attention');
+  });
+
+  it('count declined backups as done', () => {
+    const setup = { chains: [{ id: 8453 }], mail, backups: { ...backups, source: 'none', declined: true } };
+    expect(left({ setup, checks: [{ name: 'backups', state: 'off' }] })).toEqual([]);
   });
 
   it('wait for the first backup', () => {

@@ -490,11 +490,13 @@ type SetupBackups struct {
 	// The studio has a bucket too, which the file overrides.
 	Overridden bool `protobuf:"varint,2,opt,name=overridden,proto3" json:"overridden,omitempty"`
 	// The operator has set `backup.key_file`, without which there are no backups.
-	HasKey        bool   `protobuf:"varint,3,opt,name=has_key,json=hasKey,proto3" json:"has_key,omitempty"`
-	Endpoint      string `protobuf:"bytes,4,opt,name=endpoint,proto3" json:"endpoint,omitempty"`
-	Region        string `protobuf:"bytes,5,opt,name=region,proto3" json:"region,omitempty"`
-	Bucket        string `protobuf:"bytes,6,opt,name=bucket,proto3" json:"bucket,omitempty"`
-	Prefix        string `protobuf:"bytes,7,opt,name=prefix,proto3" json:"prefix,omitempty"`
+	HasKey   bool   `protobuf:"varint,3,opt,name=has_key,json=hasKey,proto3" json:"has_key,omitempty"`
+	Endpoint string `protobuf:"bytes,4,opt,name=endpoint,proto3" json:"endpoint,omitempty"`
+	Region   string `protobuf:"bytes,5,opt,name=region,proto3" json:"region,omitempty"`
+	Bucket   string `protobuf:"bytes,6,opt,name=bucket,proto3" json:"bucket,omitempty"`
+	Prefix   string `protobuf:"bytes,7,opt,name=prefix,proto3" json:"prefix,omitempty"`
+	// An owner has chosen to sell without backups.
+	Declined      bool `protobuf:"varint,8,opt,name=declined,proto3" json:"declined,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -576,6 +578,13 @@ func (x *SetupBackups) GetPrefix() string {
 		return x.Prefix
 	}
 	return ""
+}
+
+func (x *SetupBackups) GetDeclined() bool {
+	if x != nil {
+		return x.Declined
+	}
+	return false
 }
 
 type SetChainRequest struct {
@@ -1034,6 +1043,42 @@ func (*RemoveBackupBucketRequest) Descriptor() ([]byte, []int) {
 	return file_streamgate_api_v1_setup_proto_rawDescGZIP(), []int{12}
 }
 
+type DeclineBackupsRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DeclineBackupsRequest) Reset() {
+	*x = DeclineBackupsRequest{}
+	mi := &file_streamgate_api_v1_setup_proto_msgTypes[13]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DeclineBackupsRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DeclineBackupsRequest) ProtoMessage() {}
+
+func (x *DeclineBackupsRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_setup_proto_msgTypes[13]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DeclineBackupsRequest.ProtoReflect.Descriptor instead.
+func (*DeclineBackupsRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_setup_proto_rawDescGZIP(), []int{13}
+}
+
 var File_streamgate_api_v1_setup_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_setup_proto_rawDesc = "" +
@@ -1088,7 +1133,7 @@ const file_streamgate_api_v1_setup_proto_rawDesc = "" +
 	"\x04user\x18\x06 \x01(\tR\x04user\x12\x12\n" +
 	"\x04from\x18\a \x01(\tR\x04from\x12\x1f\n" +
 	"\vdaily_limit\x18\b \x01(\x05R\n" +
-	"dailyLimit\"\xdb\x01\n" +
+	"dailyLimit\"\xf7\x01\n" +
 	"\fSetupBackups\x12.\n" +
 	"\x06source\x18\x01 \x01(\tB\x16\x8a\xe7\x18\x12\x12\x10none studio fileR\x06source\x12\x1e\n" +
 	"\n" +
@@ -1098,7 +1143,8 @@ const file_streamgate_api_v1_setup_proto_rawDesc = "" +
 	"\bendpoint\x18\x04 \x01(\tR\bendpoint\x12\x16\n" +
 	"\x06region\x18\x05 \x01(\tR\x06region\x12\x16\n" +
 	"\x06bucket\x18\x06 \x01(\tR\x06bucket\x12\x16\n" +
-	"\x06prefix\x18\a \x01(\tR\x06prefix\"\xce\x01\n" +
+	"\x06prefix\x18\a \x01(\tR\x06prefix\x12\x1a\n" +
+	"\bdeclined\x18\b \x01(\bR\bdeclined\"\xce\x01\n" +
 	"\x0fSetChainRequest\x12\x14\n" +
 	"\x05chain\x18\x01 \x01(\tR\x05chain\x12J\n" +
 	"\tproviders\x18\x02 \x03(\v2 .streamgate.api.v1.ProviderEntryB\n" +
@@ -1149,7 +1195,8 @@ const file_streamgate_api_v1_setup_proto_rawDesc = "" +
 	"\v_access_keyB\r\n" +
 	"\v_secret_keyB\b\n" +
 	"\x06_force\"\x1b\n" +
-	"\x19RemoveBackupBucketRequest2\xd5\x06\n" +
+	"\x19RemoveBackupBucketRequest\"\x17\n" +
+	"\x15DeclineBackupsRequest2\xd2\a\n" +
 	"\fSetupService\x12_\n" +
 	"\bGetSetup\x12\".streamgate.api.v1.GetSetupRequest\x1a\x1c.streamgate.api.v1.SiteSetup\"\x11\x82\xd3\xe4\x93\x02\v\x12\t/v1/setup\x12w\n" +
 	"\bSetChain\x12\".streamgate.api.v1.SetChainRequest\x1a\x1c.streamgate.api.v1.SiteSetup\")\x8a\xe7\x18\x02 \x01\x82\xd3\xe4\x93\x02\x1d:\x01*\x1a\x18/v1/setup/chains/{chain}\x12t\n" +
@@ -1157,7 +1204,8 @@ const file_streamgate_api_v1_setup_proto_rawDesc = "" +
 	"\rSetMailServer\x12'.streamgate.api.v1.SetMailServerRequest\x1a\x1c.streamgate.api.v1.SiteSetup\"\x1f\x8a\xe7\x18\x02 \x01\x82\xd3\xe4\x93\x02\x13:\x01*\x1a\x0e/v1/setup/mail\x12t\n" +
 	"\x10RemoveMailServer\x12*.streamgate.api.v1.RemoveMailServerRequest\x1a\x1c.streamgate.api.v1.SiteSetup\"\x16\x82\xd3\xe4\x93\x02\x10*\x0e/v1/setup/mail\x12~\n" +
 	"\x0fSetBackupBucket\x12).streamgate.api.v1.SetBackupBucketRequest\x1a\x1c.streamgate.api.v1.SiteSetup\"\"\x8a\xe7\x18\x02 \x01\x82\xd3\xe4\x93\x02\x16:\x01*\x1a\x11/v1/setup/backups\x12{\n" +
-	"\x12RemoveBackupBucket\x12,.streamgate.api.v1.RemoveBackupBucketRequest\x1a\x1c.streamgate.api.v1.SiteSetup\"\x19\x82\xd3\xe4\x93\x02\x13*\x11/v1/setup/backups\x1a\t\x8a\xe7\x18\x05setupB@Z>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
+	"\x12RemoveBackupBucket\x12,.streamgate.api.v1.RemoveBackupBucketRequest\x1a\x1c.streamgate.api.v1.SiteSetup\"\x19\x82\xd3\xe4\x93\x02\x13*\x11/v1/setup/backups\x12{\n" +
+	"\x0eDeclineBackups\x12(.streamgate.api.v1.DeclineBackupsRequest\x1a\x1c.streamgate.api.v1.SiteSetup\"!\x82\xd3\xe4\x93\x02\x1b\"\x19/v1/setup/backups:decline\x1a\t\x8a\xe7\x18\x05setupB@Z>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
 
 var (
 	file_streamgate_api_v1_setup_proto_rawDescOnce sync.Once
@@ -1171,7 +1219,7 @@ func file_streamgate_api_v1_setup_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_setup_proto_rawDescData
 }
 
-var file_streamgate_api_v1_setup_proto_msgTypes = make([]protoimpl.MessageInfo, 13)
+var file_streamgate_api_v1_setup_proto_msgTypes = make([]protoimpl.MessageInfo, 14)
 var file_streamgate_api_v1_setup_proto_goTypes = []any{
 	(*GetSetupRequest)(nil),           // 0: streamgate.api.v1.GetSetupRequest
 	(*SiteSetup)(nil),                 // 1: streamgate.api.v1.SiteSetup
@@ -1186,10 +1234,11 @@ var file_streamgate_api_v1_setup_proto_goTypes = []any{
 	(*RemoveMailServerRequest)(nil),   // 10: streamgate.api.v1.RemoveMailServerRequest
 	(*SetBackupBucketRequest)(nil),    // 11: streamgate.api.v1.SetBackupBucketRequest
 	(*RemoveBackupBucketRequest)(nil), // 12: streamgate.api.v1.RemoveBackupBucketRequest
-	(*fieldmaskpb.FieldMask)(nil),     // 13: google.protobuf.FieldMask
+	(*DeclineBackupsRequest)(nil),     // 13: streamgate.api.v1.DeclineBackupsRequest
+	(*fieldmaskpb.FieldMask)(nil),     // 14: google.protobuf.FieldMask
 }
 var file_streamgate_api_v1_setup_proto_depIdxs = []int32{
-	13, // 0: streamgate.api.v1.GetSetupRequest.fields:type_name -> google.protobuf.FieldMask
+	14, // 0: streamgate.api.v1.GetSetupRequest.fields:type_name -> google.protobuf.FieldMask
 	2,  // 1: streamgate.api.v1.SiteSetup.chains:type_name -> streamgate.api.v1.SetupChain
 	3,  // 2: streamgate.api.v1.SiteSetup.known_chains:type_name -> streamgate.api.v1.KnownChain
 	4,  // 3: streamgate.api.v1.SiteSetup.mail:type_name -> streamgate.api.v1.SetupMail
@@ -1202,15 +1251,17 @@ var file_streamgate_api_v1_setup_proto_depIdxs = []int32{
 	10, // 10: streamgate.api.v1.SetupService.RemoveMailServer:input_type -> streamgate.api.v1.RemoveMailServerRequest
 	11, // 11: streamgate.api.v1.SetupService.SetBackupBucket:input_type -> streamgate.api.v1.SetBackupBucketRequest
 	12, // 12: streamgate.api.v1.SetupService.RemoveBackupBucket:input_type -> streamgate.api.v1.RemoveBackupBucketRequest
-	1,  // 13: streamgate.api.v1.SetupService.GetSetup:output_type -> streamgate.api.v1.SiteSetup
-	1,  // 14: streamgate.api.v1.SetupService.SetChain:output_type -> streamgate.api.v1.SiteSetup
-	1,  // 15: streamgate.api.v1.SetupService.RemoveChain:output_type -> streamgate.api.v1.SiteSetup
-	1,  // 16: streamgate.api.v1.SetupService.SetMailServer:output_type -> streamgate.api.v1.SiteSetup
-	1,  // 17: streamgate.api.v1.SetupService.RemoveMailServer:output_type -> streamgate.api.v1.SiteSetup
-	1,  // 18: streamgate.api.v1.SetupService.SetBackupBucket:output_type -> streamgate.api.v1.SiteSetup
-	1,  // 19: streamgate.api.v1.SetupService.RemoveBackupBucket:output_type -> streamgate.api.v1.SiteSetup
-	13, // [13:20] is the sub-list for method output_type
-	6,  // [6:13] is the sub-list for method input_type
+	13, // 13: streamgate.api.v1.SetupService.DeclineBackups:input_type -> streamgate.api.v1.DeclineBackupsRequest
+	1,  // 14: streamgate.api.v1.SetupService.GetSetup:output_type -> streamgate.api.v1.SiteSetup
+	1,  // 15: streamgate.api.v1.SetupService.SetChain:output_type -> streamgate.api.v1.SiteSetup
+	1,  // 16: streamgate.api.v1.SetupService.RemoveChain:output_type -> streamgate.api.v1.SiteSetup
+	1,  // 17: streamgate.api.v1.SetupService.SetMailServer:output_type -> streamgate.api.v1.SiteSetup
+	1,  // 18: streamgate.api.v1.SetupService.RemoveMailServer:output_type -> streamgate.api.v1.SiteSetup
+	1,  // 19: streamgate.api.v1.SetupService.SetBackupBucket:output_type -> streamgate.api.v1.SiteSetup
+	1,  // 20: streamgate.api.v1.SetupService.RemoveBackupBucket:output_type -> streamgate.api.v1.SiteSetup
+	1,  // 21: streamgate.api.v1.SetupService.DeclineBackups:output_type -> streamgate.api.v1.SiteSetup
+	14, // [14:22] is the sub-list for method output_type
+	6,  // [6:14] is the sub-list for method input_type
 	6,  // [6:6] is the sub-list for extension type_name
 	6,  // [6:6] is the sub-list for extension extendee
 	0,  // [0:6] is the sub-list for field type_name
@@ -1232,7 +1283,7 @@ func file_streamgate_api_v1_setup_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_setup_proto_rawDesc), len(file_streamgate_api_v1_setup_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   13,
+			NumMessages:   14,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

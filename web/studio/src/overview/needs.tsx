@@ -114,6 +114,7 @@ const stepTitle = (name: StepName): string =>
 
 function stateOf({ isDone, check }: Step): string {
   if (check?.state === 'failing' || check?.state === 'warning') return sentence(check.summary);
+  if (isDone && check?.name === 'backups' && check.state === 'off') return t('Declined');
   return isDone ? t('In order') : t('Not set up yet');
 }
 

@@ -54,7 +54,7 @@ export function stepsOf({ setup, checks, payments, cards, logins }: Facts): Step
     step('paying_account', payments.length > 0 && payments.every(canPay)),
     step('cards', !!cards.account),
     step('mail', setup.mail.source !== 'none'),
-    step('backups', checkOf('backups')?.state === 'ok'),
+    step('backups', checkOf('backups')?.state === 'ok' || setup.backups.declined),
   ];
   return logins && !logins.usesSSO ? [...steps, step('passkey', hasSpare(logins))] : steps;
 }
