@@ -13,7 +13,8 @@ import (
 // command carries out a command. It is answered at once if nothing changes, otherwise once the record
 // is saved.
 func (s *State) command(now time.Time, e event) []effect {
-	v, err := s.changed(now, e)
+	e, condition := withoutCondition(e)
+	v, err := s.changedIf(condition, now, e)
 	switch {
 	case err != nil:
 		return []effect{answer{err}}

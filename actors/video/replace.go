@@ -7,6 +7,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/etag"
 )
 
 // A new file for a video is prepared in a record of its own, with the same steps as any upload. So the video
@@ -37,6 +38,10 @@ func (s *Videos) replace(ctx context.Context, id model.VideoID, keepPrevious *bo
 		return v, fault.New(op, fault.Conflict, "the video is %s and has no file to replace: upload one with the video's id as `video` in Upload-Metadata", v.State)
 	case v.Manifest == nil || v.Replaces != nil:
 		return v, fault.New(op, fault.Conflict, "the video is %s: wait until its file is ready, then replace it", v.State)
+	}
+	// The actor checks this too, but only after the earlier replacement has been given up.
+	if err := etag.ForVideo(ctx, id).Require(etag.OfVideo(v), etag.File, etag.NextFile); err != nil {
+		return v, err
 	}
 	if v.KeepsFile(keepPrevious) {
 		if err := checkKeeping(v, v.Manifest); err != nil {

@@ -11,6 +11,7 @@ import (
 	"github.com/streamgate/streamgate/actors/kit/task"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/etag"
 )
 
 const (
@@ -112,6 +113,10 @@ func (s *Videos) resume(ctx context.Context) {
 
 // command sends a command to a video's actor and waits for the answer.
 func (s *Videos) command(ctx context.Context, op string, id model.VideoID, e event) (model.Video, error) {
+	if condition := etag.ForVideo(ctx, id); condition != "" {
+		e = conditional{e, condition}
+	}
+
 	reply := make(chan outcome, 1)
 	if _, err := s.send(id, command{e, reply}); err != nil {
 		return model.Video{}, fault.Wrap(op, err)

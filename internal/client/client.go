@@ -39,6 +39,8 @@ type Config struct {
 	SystemCAs bool
 	// Connect is the host:port of a server on this machine, for which Base is the public URL.
 	Connect string
+	// Conditional makes each write depend on what the client has read of its record before. It is for one command.
+	Conditional bool
 }
 
 // Client calls one server. Safe for concurrent use.
@@ -47,6 +49,7 @@ type Client struct {
 	token  string
 	caFile string
 	http   *http.Client
+	reads  *reads // nil unless Config.Conditional is set
 }
 
 // New makes a client. It fails on a bad URL or an unreadable CA file.
@@ -84,7 +87,12 @@ func New(cfg Config) (*Client, error) {
 			return dialer.DialContext(ctx, network, cfg.Connect)
 		}
 	}
-	return &Client{base: strings.TrimRight(cfg.Base, "/"), token: cfg.Token, caFile: cfg.CAFile, http: &http.Client{Transport: tr}}, nil
+
+	c := &Client{base: strings.TrimRight(cfg.Base, "/"), token: cfg.Token, caFile: cfg.CAFile, http: &http.Client{Transport: tr}}
+	if cfg.Conditional {
+		c.reads = &reads{}
+	}
+	return c, nil
 }
 
 // CloseIdle closes idle connections; call it when done.
@@ -178,6 +186,7 @@ func (e *UnreachableError) Unwrap() error { return e.Err }
 
 // do sends a request. A status of 400 or above becomes a fault, and the body is closed.
 func (c *Client) do(req *http.Request) (*http.Response, error) {
+	c.reads.addCondition(req)
 	resp, err := c.http.Do(req)
 	if err != nil {
 		if call, ok := errors.AsType[*url.Error](err); ok { // leave out its URL: it may have a ticket in it, and is long
@@ -185,6 +194,7 @@ func (c *Client) do(req *http.Request) (*http.Response, error) {
 		}
 		return nil, fault.As("internal/client.Call", fault.Unavailable, &UnreachableError{Server: req.URL.Scheme + "://" + req.URL.Host, CAFile: c.caFile, Err: err})
 	}
+	c.reads.remember(req, resp)
 	if resp.StatusCode < 400 {
 		return resp, nil
 	}

@@ -32,11 +32,12 @@ const (
 	Corrupt                  // data does not match its CID, checksum or signature
 	SeatsTaken               // the token is held, but all its seats are in use
 	Upcoming                 // the video is announced, and has not started
+	Changed                  // a write would replace what has changed since its sender read it
 )
 
 var names = [...]string{"internal", "invalid", "unauthorized", "forbidden", "not-found", "conflict",
 	"too-large", "unsupported", "too-many", "chain-stale", "unavailable", "right-lost", "session-expired", "corrupt", "seats-taken",
-	"upcoming"}
+	"upcoming", "changed"}
 
 // String returns the stable name in problem types and metric labels.
 func (k Kind) String() string {

@@ -41,7 +41,7 @@ var statuses = map[Kind]int{
 	Unsupported: http.StatusUnprocessableEntity, TooMany: http.StatusTooManyRequests,
 	Stale: http.StatusServiceUnavailable, Unavailable: http.StatusServiceUnavailable,
 	Revoked: http.StatusForbidden, Expired: http.StatusUnauthorized, Corrupt: http.StatusBadGateway,
-	SeatsTaken: http.StatusForbidden, Upcoming: http.StatusConflict,
+	SeatsTaken: http.StatusForbidden, Upcoming: http.StatusConflict, Changed: http.StatusPreconditionFailed,
 }
 
 // HTTPStatus is the status code of a Kind.

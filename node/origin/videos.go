@@ -10,6 +10,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/media/videometa"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/etag"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/catalog/series"
 )
@@ -67,34 +68,40 @@ func (v videos) Edit(ctx context.Context, id model.VideoID, e model.VideoEdit) (
 	if e.Series != nil || e.Free != nil {
 		defer v.gateChanged()
 		defer v.series.Recheck()
-		if err := v.takeSeriesGate(ctx, id, e); err != nil {
+		gated, err := v.takeSeriesGate(ctx, id, e)
+		if err != nil {
 			return model.Video{}, err
 		}
+		ctx = etag.Seeing(ctx, etag.OfVideo(gated), "gate", "free")
 	}
 	return v.linked(v.role.videos.Edit(ctx, id, e))
 }
 
 // takeSeriesGate gives a video the gate of the series that it is in after an edit, unless it is free then.
-func (v videos) takeSeriesGate(ctx context.Context, id model.VideoID, e model.VideoEdit) error {
+func (v videos) takeSeriesGate(ctx context.Context, id model.VideoID, e model.VideoEdit) (model.Video, error) {
 	was, err := v.catalog.Get(ctx, id)
 	if err != nil {
-		return err
+		return was, err
 	}
 	next := was
 	if err := videometa.Apply(&next, e, time.Now()); err != nil { // a refused edit must not change the gate
-		return err
+		return was, err
 	}
+	if err := etag.ForVideo(ctx, id).Check(etag.OfVideo(was), etag.OfVideo(next)); err != nil {
+		return was, err
+	}
+
 	gate, err := v.series.Gate(ctx, next.Series)
 	switch {
 	case err != nil:
-		return err
+		return was, err
 	case gate == nil && e.Free != nil && (*e.Free || was.IsFree()):
-		return errNoSeriesGate
+		return was, errNoSeriesGate
 	case next.IsFree() && string(was.Gate) == model.PublicGate:
 	case gate != nil: // also for a video that becomes free, which may have to wait for its new file
-		_, err = v.role.videos.SetGate(ctx, id, gate)
+		return v.role.videos.SetGate(ctx, id, gate)
 	}
-	return err
+	return was, nil
 }
 
 func (v videos) SetGate(ctx context.Context, id model.VideoID, gate json.RawMessage) (model.Video, error) {
@@ -191,6 +198,15 @@ func (v videos) Delete(ctx context.Context, id model.VideoID) error {
 // MoveToTrash first ends a show that has begun, so that its recording can be restored.
 func (v videos) MoveToTrash(ctx context.Context, id model.VideoID) error {
 	if was, _ := v.catalog.ShowSchedule(id); was.Show.HasBegun() {
+		whole, err := v.catalog.Get(ctx, id)
+		if err != nil {
+			return err
+		}
+		if err := etag.ForVideo(ctx, id).Check(etag.OfVideo(whole), nil); err != nil { // the end cannot be undone
+			return err
+		}
+
+		ctx = etag.Without(ctx)
 		if err := v.shows.End(ctx, id); err != nil {
 			return err
 		}
@@ -230,7 +246,7 @@ func (v videos) Restore(ctx context.Context, id model.VideoID) (model.Video, err
 	if _, err := v.series.GetSeries(ctx, series); err != nil && fault.KindOf(err) == fault.NotFound {
 		series = ""
 	}
-	return v.Edit(ctx, id, model.VideoEdit{Series: &series})
+	return v.Edit(etag.Without(ctx), id, model.VideoEdit{Series: &series})
 }
 
 func (v videos) Trash() []catalog.Deleted { return v.catalog.Trash() }

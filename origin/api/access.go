@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model/etag"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/rest"
 )
@@ -40,6 +41,7 @@ func (s *Server) protectFor(r rest.Route, authenticate authenticator) rest.Handl
 			}
 		}
 		ctx := account.WithCaller(req.Context(), who)
+		ctx = etag.WithRequest(ctx, req)
 		if r.Stream && who.Kind != account.Admin {
 			var done func()
 			ctx, done = s.whileAllowed(ctx, r, req, authenticate)

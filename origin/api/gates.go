@@ -7,6 +7,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/etag"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/rest"
 )
@@ -21,6 +22,7 @@ func (s *Server) getGate(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	rest.SetETag(w, etag.OfVideo(v))
 	gate := s.gateAsSet(r.Context(), v)
 	if len(gate) == 0 {
 		return fault.New("origin/api.getGate", fault.NotFound, "the video has no gate: PUT one")
@@ -53,6 +55,7 @@ func (s *Server) putGate(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 
+	rest.SetETag(w, etag.OfVideo(v))
 	warnings = append(warnings, s.shop.GateWarnings(r.Context(), before, gate)...)
 	if v.NextGate != nil {
 		warnings = append(warnings, rest.Warning{Detail: "the gate admits more viewers only once the video's new file is ready"})

@@ -209,3 +209,25 @@ func TestGoogleClientWorks(t *testing.T) {
 		t.Errorf("%v", err)
 	}
 }
+
+func TestCallsHaveETagsAndHonourIfMatch(t *testing.T) {
+	w := open(t, cluster{})
+	call := func(name, message, ifMatch string) (tag string, err error) {
+		c := apiCalls(t)[name]
+		r := rpcRequest(t, c, message, token)
+		r.Header().Set("If-Match", ifMatch)
+		out, err := w.rpcClient(c, connect.WithGRPC()).CallUnary(t.Context(), r)
+		if err != nil {
+			return "", err
+		}
+		return out.Header().Get("ETag"), nil
+	}
+
+	read, err := call("SiteService.GetSites", `{}`, "")
+	must(t, err)
+	_, err = call("SiteService.SetSites", `{"sites":["https://a.example"]}`, read)
+	must(t, err)
+	if _, err = call("SiteService.SetSites", `{"sites":["https://b.example"]}`, read); connect.CodeOf(err) != connect.CodeAborted {
+		t.Errorf("a stale write: %v", err)
+	}
+}

@@ -34,7 +34,7 @@ func corsFor(may func(r *http.Request, origin string) bool) *cors.Cors {
 func corsOptions() cors.Options {
 	return cors.Options{
 		AllowedMethods: []string{"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE"},
-		AllowedHeaders: []string{"Authorization", "Content-Type", "Idempotency-Key", obs.RequestIDHeader, "Range", "If-Range", "If-None-Match",
+		AllowedHeaders: []string{"Authorization", "Content-Type", "Idempotency-Key", obs.RequestIDHeader, "Range", "If-Range", "If-Match", "If-None-Match",
 			"Tus-Resumable", "Upload-Length", "Upload-Metadata", "Upload-Offset", "Upload-Checksum", "Upload-Concat", "Upload-Defer-Length",
 			"X-HTTP-Method-Override", "X-Requested-With",
 			"Connect-Protocol-Version", "Connect-Timeout-Ms", "Grpc-Timeout", "X-Grpc-Web", "X-User-Agent"},

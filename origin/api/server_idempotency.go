@@ -34,7 +34,7 @@ const (
 )
 
 // kept lists the headers that are stored and repeated with an answer.
-var kept = []string{"Content-Type", "Location", upload.VideoHeader, "Tus-Resumable", "Upload-Expires"}
+var kept = []string{"Content-Type", "Location", "ETag", upload.VideoHeader, "Tus-Resumable", "Upload-Expires"}
 
 // fingerprint identifies the request that a key was first used for. It may replace the body with a copy.
 type fingerprint func(w http.ResponseWriter, r *http.Request) ([32]byte, error)

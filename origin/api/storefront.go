@@ -8,6 +8,7 @@ import (
 	"github.com/streamgate/streamgate/internal/conf/brand"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/etag"
 	"github.com/streamgate/streamgate/internal/model/locale"
 	"github.com/streamgate/streamgate/origin/api/shop"
 	studiopages "github.com/streamgate/streamgate/origin/api/studio"
@@ -37,6 +38,7 @@ func (s *Server) sendSite(w http.ResponseWriter, front model.Storefront) error {
 		out.LogoURL = studiopages.LogoPath(logo)
 	}
 	out.HomeURL = s.Cluster.HomeURL()
+	rest.SetETag(w, etag.OfSite(front))
 	return rest.Send(w, http.StatusOK, out)
 }
 

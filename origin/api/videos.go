@@ -11,6 +11,7 @@ import (
 	"github.com/streamgate/streamgate/internal/media/title"
 	"github.com/streamgate/streamgate/internal/media/videometa"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/etag"
 	"github.com/streamgate/streamgate/internal/textfile"
 	"github.com/streamgate/streamgate/origin/api/shop"
 	"github.com/streamgate/streamgate/origin/catalog"
@@ -134,6 +135,7 @@ func (s *Server) createVideo(w http.ResponseWriter, r *http.Request) error {
 	}
 	noteVideo(r, v.ID)
 	w.Header().Set("Location", "/v1/videos/"+string(v.ID))
+	rest.SetETag(w, etag.OfVideo(v))
 	return rest.Send(w, http.StatusCreated, videoWithWarnings{v, warnings})
 }
 
@@ -154,6 +156,17 @@ func (s *Server) getVideo(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	return rest.Send(w, http.StatusOK, v)
+}
+
+// setVideoETag is for an answer that is read after it. If the video changes in between, a write that is based on the
+// answer is refused.
+func (s *Server) setVideoETag(w http.ResponseWriter, r *http.Request, id model.VideoID) error {
+	v, err := s.Videos.Get(r.Context(), id)
+	if err != nil {
+		return err
+	}
+	rest.SetETag(w, etag.OfVideo(v))
+	return nil
 }
 
 // replace answers POST /v1/videos/{video}:replace with where to upload the new file.

@@ -10,6 +10,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/duration"
+	"github.com/streamgate/streamgate/internal/model/etag"
 	"github.com/streamgate/streamgate/origin/ingest/transcribe"
 	"github.com/streamgate/streamgate/origin/media/caption"
 	"github.com/streamgate/streamgate/origin/media/texttrack"
@@ -46,6 +47,7 @@ func (s *Server) listCaptions(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	rest.SetETag(w, etag.OfVideo(v))
 	return rest.SendListWith(w, "captions", v.TextTracks(), "", map[string]any{"pending": v.CaptionsPending})
 }
 
@@ -88,6 +90,9 @@ func (s *Server) readCaptions(w http.ResponseWriter, r *http.Request) error {
 func (s *Server) getCaptions(w http.ResponseWriter, r *http.Request) error {
 	id, err := rest.VideoID(r)
 	if err != nil {
+		return err
+	}
+	if err := s.setVideoETag(w, r, id); err != nil {
 		return err
 	}
 	text, err := s.Captions.File(r.Context(), id, r.PathValue("captions"))

@@ -5,6 +5,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/media/chapterlist"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/etag"
 	"github.com/streamgate/streamgate/origin/rest"
 )
 
@@ -24,9 +25,11 @@ func (s *Server) putChapters(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	chapters := list.Chapters()
-	if _, err := s.Videos.Edit(r.Context(), id, model.VideoEdit{Chapters: &chapters}); err != nil {
+	v, err := s.Videos.Edit(r.Context(), id, model.VideoEdit{Chapters: &chapters})
+	if err != nil {
 		return err
 	}
+	rest.SetETag(w, etag.OfVideo(v))
 	return rest.Send(w, http.StatusOK, list)
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/media/title"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/etag"
 	"github.com/streamgate/streamgate/origin/catalog/trailer"
 	"github.com/streamgate/streamgate/origin/ingest/excerpt"
 	"github.com/streamgate/streamgate/origin/rest"
@@ -29,8 +30,9 @@ type Trailers interface {
 	Use(ctx context.Context, film model.Video, opening model.VideoID) error
 }
 
-// readForVideo reads the body of a request, and returns the video in its path.
-func (s *Server) readForVideo(w http.ResponseWriter, r *http.Request, in any) (model.Video, error) {
+// readForVideo reads the body of a request about a video's file, and returns the video in its path. With If-Match, the
+// sender must have seen that file, and the other parts that are named.
+func (s *Server) readForVideo(w http.ResponseWriter, r *http.Request, in any, parts ...string) (model.Video, error) {
 	id, err := rest.VideoID(r)
 	if err == nil {
 		err = rest.ReadJSON(w, r, in)
@@ -38,7 +40,12 @@ func (s *Server) readForVideo(w http.ResponseWriter, r *http.Request, in any) (m
 	if err != nil {
 		return model.Video{}, err
 	}
-	return s.Videos.Get(r.Context(), id)
+
+	v, err := s.Videos.Get(r.Context(), id)
+	if err != nil {
+		return v, err
+	}
+	return v, etag.From(r.Context()).Require(etag.OfVideo(v), append([]string{etag.File}, parts...)...)
 }
 
 // trim answers POST /v1/videos/{video}:trim {from_seconds?, to_seconds?, drop_previous?, keep_previous?} with the record
@@ -149,7 +156,7 @@ func (s *Server) makeTrailer(w http.ResponseWriter, r *http.Request) error {
 	var in struct {
 		To *float64 `json:"to_seconds"`
 	}
-	film, err := s.readForVideo(w, r, &in)
+	film, err := s.readForVideo(w, r, &in, "trailer")
 	switch {
 	case err != nil:
 		return err
@@ -227,6 +234,9 @@ func (s *Server) listEarlierFiles(w http.ResponseWriter, r *http.Request) error 
 		return err
 	}
 
+	if err := s.setVideoETag(w, r, id); err != nil {
+		return err
+	}
 	files, err := s.Videos.EarlierFiles(r.Context(), id)
 	if err != nil {
 		return err
@@ -237,8 +247,15 @@ func (s *Server) listEarlierFiles(w http.ResponseWriter, r *http.Request) error 
 // undo answers POST /v1/videos/{video}:undo {file?, use_current_gate?, keep_previous?}.
 func (s *Server) undo(w http.ResponseWriter, r *http.Request) error {
 	var in model.Undo
-	v, err := s.readForVideo(w, r, &in)
+	v, err := s.readForVideo(w, r, &in, "gate", etag.NextFile)
 	if err != nil {
+		return err
+	}
+
+	// The actor checks this too, but only after the keys have been copied.
+	untimed := v
+	untimed.Chapters, untimed.Captions = nil, []model.Caption{}
+	if err := etag.From(r.Context()).Check(etag.OfVideo(v), etag.OfVideo(untimed)); err != nil {
 		return err
 	}
 

@@ -11,6 +11,7 @@ import (
 	"github.com/streamgate/streamgate/internal/media/title"
 	"github.com/streamgate/streamgate/internal/media/videometa"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/etag"
 	"github.com/streamgate/streamgate/origin/rest"
 )
 
@@ -117,6 +118,7 @@ func (s *Server) sendSeries(w http.ResponseWriter, status int, one model.Series,
 	}
 	out := s.briefSeries(one)
 	out.Videos, out.Warnings = videos[:min(len(videos), model.MaxEpisodes)], warnings
+	rest.SetETag(w, etag.OfSeries(one))
 	return rest.Send(w, status, out)
 }
 
@@ -170,9 +172,17 @@ func (s *Server) patchSeries(w http.ResponseWriter, r *http.Request) error {
 
 	episode := model.Video{Series: one.ID, Gate: one.Gate}
 	edit, warnings, err := s.readSeriesEdit(w, r)
-	if err == nil {
-		one, err = s.Series.Change(r.Context(), one.ID, edit)
+	if err != nil {
+		return err
 	}
+
+	one, err = s.Series.Change(r.Context(), one.ID, func(stored *model.Series) error {
+		before := etag.OfSeries(*stored)
+		if err := edit(stored); err != nil {
+			return err
+		}
+		return etag.From(r.Context()).Check(before, etag.OfSeries(*stored))
+	})
 	if err != nil {
 		return err
 	}
@@ -183,5 +193,12 @@ func (s *Server) patchSeries(w http.ResponseWriter, r *http.Request) error {
 
 // deleteSeries answers DELETE /v1/series/{series}. The videos stay.
 func (s *Server) deleteSeries(w http.ResponseWriter, r *http.Request) error {
-	return rest.NoContent(w, s.Series.Delete(r.Context(), seriesID(r)))
+	one, err := s.Series.GetSeries(r.Context(), seriesID(r))
+	if err != nil {
+		return err
+	}
+	if err := etag.From(r.Context()).Check(etag.OfSeries(one), nil); err != nil {
+		return err
+	}
+	return rest.NoContent(w, s.Series.Delete(r.Context(), one.ID))
 }

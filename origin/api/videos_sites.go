@@ -4,6 +4,7 @@ import (
 	"net/http"
 
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/etag"
 	"github.com/streamgate/streamgate/internal/net/site"
 	"github.com/streamgate/streamgate/origin/rest"
 )
@@ -49,6 +50,7 @@ func (s *Server) sendVideoSites(w http.ResponseWriter, r *http.Request, v model.
 	if err != nil {
 		return err
 	}
+	rest.SetETag(w, etag.OfVideo(v))
 	return rest.Send(w, http.StatusOK, videoSites{Sites: rest.Listed(v.Sites), AllVideos: rest.Listed(common)})
 }
 
@@ -58,7 +60,7 @@ func (s *Server) getSites(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return rest.Send(w, http.StatusOK, map[string][]model.Site{"sites": rest.Listed(sites)})
+	return sendSites(w, sites)
 }
 
 // putSites answers PUT /v1/sites {sites}.
@@ -70,6 +72,11 @@ func (s *Server) putSites(w http.ResponseWriter, r *http.Request) error {
 	if err := s.Videos.SetCommonSites(r.Context(), Creator(r.Context()), sites); err != nil {
 		return err
 	}
+	return sendSites(w, sites)
+}
+
+func sendSites(w http.ResponseWriter, sites []model.Site) error {
+	rest.SetETag(w, etag.OfValue("sites", sites))
 	return rest.Send(w, http.StatusOK, map[string][]model.Site{"sites": rest.Listed(sites)})
 }
 

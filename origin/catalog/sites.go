@@ -7,6 +7,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/etag"
 	"github.com/streamgate/streamgate/internal/net/site"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 )
@@ -60,6 +61,14 @@ func (c *Catalog) SetCommonSites(ctx context.Context, creator string, sites []mo
 		return fault.As(op, fault.Internal, err)
 	}
 	return fault.Wrap(op, c.write(func(t *kv.Txn) (*change, error) {
+		now, err := c.CommonSites(ctx, creator) // again, under the lock
+		if err != nil {
+			return nil, err
+		}
+		if err := etag.From(ctx).Check(etag.OfValue("sites", now), etag.OfValue("sites", sites)); err != nil {
+			return nil, err
+		}
+
 		changed := &change{Video: model.AllVideos, What: "sites"}
 		if len(sites) == 0 {
 			return changed, t.Delete(c.sites, []byte(creator))

@@ -10,6 +10,7 @@ import (
 	"github.com/streamgate/streamgate/internal/conf/brand"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/etag"
 	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 )
@@ -66,6 +67,9 @@ func (c *Catalog) EditStorefront(ctx context.Context, edit func(*model.Storefron
 		s = c.Storefront()
 		edit(&s)
 		s = brand.Tidy(s)
+		if err := etag.From(ctx).Check(etag.OfSite(c.Storefront()), etag.OfSite(s)); err != nil {
+			return nil, err
+		}
 		if err := (brand.Brand{}).With(s).Validate(s.Logo); err != nil {
 			return nil, err
 		}

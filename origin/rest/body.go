@@ -9,6 +9,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/etag"
 	"github.com/streamgate/streamgate/internal/textfile"
 )
 
@@ -44,12 +45,19 @@ func Send(w http.ResponseWriter, status int, v any) error {
 	if err != nil {
 		return fault.Wrap("origin/rest.Send", err)
 	}
+	if video, isVideo := v.(model.Video); isVideo {
+		SetETag(w, etag.OfVideo(video))
+	}
 	w.Header().Set("Content-Type", "application/json")
 	w.Header().Set("Content-Length", strconv.Itoa(len(raw)+1))
 	w.WriteHeader(status)
 	_, _ = w.Write(append(raw, '\n')) // fails only if the client has left
 	return nil
 }
+
+// SetETag names the state of the record that an answer is about, for the If-Match of a later write. Send does it for a
+// video.
+func SetETag(w http.ResponseWriter, parts etag.Parts) { w.Header().Set("ETag", parts.ETag()) }
 
 // SendText answers with a line of plain text.
 func SendText(w http.ResponseWriter, status int, text string) error {

@@ -13,7 +13,7 @@ const maxText = 1024
 
 // lastKind is the highest kind of internal/fault. There are few, so FaultOf compares their names one by
 // one.
-const lastKind = fault.Upcoming
+const lastKind = fault.Changed
 
 // Fault encodes an error for another node. That node may show it to a viewer or creator.
 func Fault(err error) *v1.Fault {

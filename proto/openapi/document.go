@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"regexp"
 	"strconv"
 	"strings"
 
@@ -54,6 +55,11 @@ func document(set *descriptorpb.FileDescriptorSet, part []byte) ([]byte, error) 
 	return out.Bytes(), err
 }
 
+// conditionalPaths are those whose writes honour If-Match.
+var conditionalPaths = regexp.MustCompile(`^/v1/(` +
+	`videos/\{video\}(:\w+|/(gate|chapters|poster|sites|offer|captions(/.*)?))?|` +
+	`series/\{series\}(/offer)?|passes/\{contract\}/offer|site(/logo)?|sites)$`)
+
 // writer collects the parts of the document.
 type writer struct {
 	tags           []any
@@ -90,6 +96,9 @@ func (w *writer) operation(m protoreflect.MethodDescriptor, tag, verb, path, bod
 	readOnly := verb == "get" || m.Options().(*descriptorpb.MethodOptions).GetIdempotencyLevel() == descriptorpb.MethodOptions_NO_SIDE_EFFECTS
 	if !readOnly && !facts.GetNotIdempotent() {
 		params = append(params, ref("parameters/IdempotencyKey"))
+	}
+	if !readOnly && conditionalPaths.MatchString(path) {
+		params = append(params, ref("parameters/IfMatch"))
 	}
 	status, answer := strconv.Itoa(annotation.Status(m)), w.answer(m.Output(), facts)
 	return obj("operationId", id, "tags", []any{tag}, "summary", strings.TrimSuffix(summary, "."), "description", description,

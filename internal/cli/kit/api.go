@@ -113,6 +113,7 @@ func (a *API) client() (*client.Client, error) {
 		cfg.Token = a.token
 	}
 
+	cfg.Conditional = true
 	c, err := client.New(cfg)
 	if err != nil {
 		return nil, Usage(err)

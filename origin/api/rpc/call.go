@@ -16,7 +16,7 @@ import (
 )
 
 // returned lists the headers of REST that clients get as metadata.
-var returned = []string{"Location", "Idempotent-Replayed", "Retry-After", "WWW-Authenticate"}
+var returned = []string{"Location", "ETag", "Idempotent-Replayed", "Retry-After", "WWW-Authenticate"}
 
 // call answers a call that has one answer.
 func (s *Server) call(ctx context.Context, c schema.Call, in *dynamicpb.Message) (*connect.Response[dynamicpb.Message], error) {

@@ -22,7 +22,7 @@ import (
 )
 
 // passedOn lists the headers that the route gets. It gets no cookie.
-var passedOn = []string{"Authorization", "Idempotency-Key", "User-Agent", "Traceparent", "Tracestate", "Baggage", "Origin", "Sec-Fetch-Site"}
+var passedOn = []string{"Authorization", "Idempotency-Key", "If-Match", "User-Agent", "Traceparent", "Tracestate", "Baggage", "Origin", "Sec-Fetch-Site"}
 
 // request makes the REST request of a call.
 func request(ctx context.Context, c schema.Call, m *dynamicpb.Message) (*http.Request, error) {

@@ -29,7 +29,7 @@ var codes = map[fault.Kind]connect.Code{
 	fault.TooLarge: connect.CodeResourceExhausted, fault.Unsupported: connect.CodeInvalidArgument, fault.TooMany: connect.CodeResourceExhausted,
 	fault.Stale: connect.CodeUnavailable, fault.Unavailable: connect.CodeUnavailable, fault.Revoked: connect.CodePermissionDenied,
 	fault.Expired: connect.CodeUnauthenticated, fault.Corrupt: connect.CodeDataLoss, fault.SeatsTaken: connect.CodePermissionDenied,
-	fault.Upcoming: connect.CodeFailedPrecondition,
+	fault.Upcoming: connect.CodeFailedPrecondition, fault.Changed: connect.CodeAborted,
 }
 
 // statusOf turns problem+json into the error of a call.

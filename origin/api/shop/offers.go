@@ -15,6 +15,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/etag"
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/internal/net/weburl"
 	"github.com/streamgate/streamgate/origin/account"
@@ -93,6 +94,7 @@ func (s *Handlers) putOffer(w http.ResponseWriter, r *http.Request, id model.Vid
 	if err != nil {
 		return err
 	}
+	rest.SetETag(w, etag.OfVideo(v))
 	return rest.Send(w, http.StatusOK, offerAnswer{Offer: v.Offer, Warnings: warnings})
 }
 
@@ -194,6 +196,8 @@ func (s *Handlers) getOffer(w http.ResponseWriter, r *http.Request, id model.Vid
 	if err != nil {
 		return err
 	}
+	rest.SetETag(w, etag.OfVideo(v))
+
 	own := *cmp.Or(v.Offer, &model.Offer{})
 	offered := *cmp.Or(s.Offers.OfferOf(v), &model.Offer{})
 	if own.IsZero() && offered.IsZero() {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/etag"
 	"github.com/streamgate/streamgate/internal/model/plans"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/catalog"
@@ -22,6 +23,8 @@ type offerOwner struct {
 	// helps reports whether a sale fits it.
 	helps func(model.Sale) bool
 }
+
+func (o offerOwner) parts(offer model.Offer) etag.Parts { return etag.OfOffer(string(o.key), offer) }
 
 // offerOwner finds the series or the pass that a request names.
 func (s *Handlers) offerOwner(r *http.Request) (offerOwner, error) {
@@ -42,7 +45,9 @@ func (s *Handlers) offerOwner(r *http.Request) (offerOwner, error) {
 
 // getSharedOffer answers GET /v1/series/{series}/offer and GET /v1/passes/{contract}/offer?chain=.
 func (s *Handlers) getSharedOffer(w http.ResponseWriter, _ *http.Request, owner offerOwner) error {
-	return rest.Send(w, http.StatusOK, s.withPrice(s.Offers.SharedOffer(owner.key), owner.pass))
+	stored := s.Offers.SharedOffer(owner.key)
+	rest.SetETag(w, owner.parts(stored))
+	return rest.Send(w, http.StatusOK, s.withPrice(stored, owner.pass))
 }
 
 // withPrice gives the offer of a pass the link to its price by card, unless it leads to another shop.
@@ -112,10 +117,23 @@ func (s *Handlers) patchSharedOffer(w http.ResponseWriter, r *http.Request, owne
 		return err
 	}
 
-	stored, err := s.Offers.EditOffer(r.Context(), owner.key, edit)
+	var refusal error
+	stored, err := s.Offers.EditOffer(r.Context(), owner.key, func(o *model.Offer) {
+		edited := *o
+		edit(&edited)
+		refusal = etag.From(r.Context()).Check(owner.parts(*o), owner.parts(edited))
+		if refusal == nil {
+			*o = edited
+		}
+	})
 	if err != nil {
 		return err
 	}
+	if refusal != nil {
+		return refusal
+	}
+
+	rest.SetETag(w, owner.parts(stored))
 	stored = s.withPrice(stored, owner.pass)
 	return rest.Send(w, http.StatusOK, offerAnswer{Offer: &stored, Warnings: warnings})
 }

@@ -11,7 +11,11 @@ export interface CallOptions {
     signal?: AbortSignal;
     /** Repeats the answer of an earlier call with the same key. By default, each call has one of its own. */
     idempotencyKey?: string;
+    /** An ETag from `etagOf`. The call fails with 412 if it would replace something that has changed since. */
+    ifMatch?: string | undefined;
 }
+/** The ETag that came with an answer, if any. */
+export declare const etagOf: (answer: object) => string | undefined;
 type Empty = Record<never, never>;
 type Part<O, K extends 'path' | 'query'> = O extends {
     parameters: {

@@ -2,6 +2,15 @@
 // members of one argument.
 import { send } from './http.js';
 import { routes } from './routes.js';
+const etags = new WeakMap();
+/** The ETag that came with an answer, if any. */
+export const etagOf = (answer) => etags.get(answer);
+function withETag(answer, headers) {
+    const etag = headers.get('etag');
+    if (etag)
+        etags.set(answer, etag);
+    return answer;
+}
 /** Frees the caller's signal from the body of a file that nobody reads any more. */
 const bodies = new FinalizationRegistry((free) => free());
 /** Calls a route by its name. */
@@ -21,6 +30,8 @@ export async function call(o, name, args = {}, options = {}) {
     });
     const search = String(new URLSearchParams(query.flatMap((key) => [take(key)].flat().map((value) => [key, value])).flatMap(([key, value]) => (value === undefined ? [] : [[key, String(value)]]))));
     const headers = once ? { 'Idempotency-Key': options.idempotencyKey ?? random() } : {};
+    if (options.ifMatch)
+        headers['If-Match'] = options.ifMatch;
     const file = rest.body;
     let body;
     if (file !== undefined) {
@@ -44,12 +55,12 @@ export async function call(o, name, args = {}, options = {}) {
         if (answer.status === 204)
             return undefined;
         if (answer.headers.get('content-type')?.startsWith('application/json'))
-            return await answer.json();
+            return withETag(await answer.json(), answer.headers);
         if (answer.body) {
             unread = true; // the signal still ends it
             bodies.register(answer.body, free); // callers may keep the body alone
         }
-        return answer;
+        return withETag(answer, answer.headers);
     }
     finally {
         if (!unread)

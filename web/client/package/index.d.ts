@@ -19,6 +19,7 @@ export interface Client extends Calls {
 }
 /** Makes a client for an origin. */
 export declare function createClient(o: Options): Client;
+export { etagOf } from './calls.js';
 export { type Options, Problem, type ProblemBody } from './http.js';
 export { upload, type Source, type Upload } from './upload.js';
 export { verifyWebhook, WebhookError, type WebhookEvent } from './webhook.js';

@@ -19,6 +19,7 @@ export function createClient(o) {
         answerPlayer: (request, viewer) => answerPlayer(o, request, viewer),
     };
 }
+export { etagOf } from './calls.js';
 export { Problem } from './http.js';
 export { upload } from './upload.js';
 export { verifyWebhook, WebhookError } from './webhook.js';

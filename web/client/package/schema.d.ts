@@ -9308,6 +9308,8 @@ export interface components {
         Upload: string;
         /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
         IdempotencyKey: string;
+        /** @description The `ETag` of an earlier answer about this record. The write fails with 412 if it would replace something that has changed since, or if its times refer to another file. */
+        IfMatch: string;
         TusResumable: "1.0.0";
         /** @description `sha1` or `sha256`, a space, and the hash in base64 */
         UploadChecksum: string;
@@ -9518,7 +9520,10 @@ export interface operations {
                 /** @description Added to all times, such as -1h or 2.5s. By default a timeline that starts at a full hour is moved to 0. */
                 shift?: string;
             };
-            header?: never;
+            header?: {
+                /** @description The `ETag` of an earlier answer about this record. The write fails with 412 if it would replace something that has changed since, or if its times refer to another file. */
+                "If-Match"?: components["parameters"]["IfMatch"];
+            };
             path: {
                 video: components["schemas"]["VideoID"];
             };
@@ -9624,7 +9629,10 @@ export interface operations {
                 /** @description Confirms that the captions fit the video's new file, which clears needs_review. */
                 reviewed?: boolean;
             };
-            header?: never;
+            header?: {
+                /** @description The `ETag` of an earlier answer about this record. The write fails with 412 if it would replace something that has changed since, or if its times refer to another file. */
+                "If-Match"?: components["parameters"]["IfMatch"];
+            };
             path: {
                 video: components["schemas"]["VideoID"];
                 captions: string;
@@ -9658,6 +9666,8 @@ export interface operations {
             header?: {
                 /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The `ETag` of an earlier answer about this record. The write fails with 412 if it would replace something that has changed since, or if its times refer to another file. */
+                "If-Match"?: components["parameters"]["IfMatch"];
             };
             path: {
                 video: components["schemas"]["VideoID"];
@@ -10206,6 +10216,8 @@ export interface operations {
             header?: {
                 /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The `ETag` of an earlier answer about this record. The write fails with 412 if it would replace something that has changed since, or if its times refer to another file. */
+                "If-Match"?: components["parameters"]["IfMatch"];
             };
             path: {
                 video: components["schemas"]["VideoID"];
@@ -11312,6 +11324,8 @@ export interface operations {
             header?: {
                 /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The `ETag` of an earlier answer about this record. The write fails with 412 if it would replace something that has changed since, or if its times refer to another file. */
+                "If-Match"?: components["parameters"]["IfMatch"];
             };
             path: {
                 video: components["schemas"]["VideoID"];
@@ -12828,7 +12842,10 @@ export interface operations {
     setPoster: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description The `ETag` of an earlier answer about this record. The write fails with 412 if it would replace something that has changed since, or if its times refer to another file. */
+                "If-Match"?: components["parameters"]["IfMatch"];
+            };
             path: {
                 video: components["schemas"]["VideoID"];
             };
@@ -12863,6 +12880,8 @@ export interface operations {
             header?: {
                 /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The `ETag` of an earlier answer about this record. The write fails with 412 if it would replace something that has changed since, or if its times refer to another file. */
+                "If-Match"?: components["parameters"]["IfMatch"];
             };
             path: {
                 video: components["schemas"]["VideoID"];
@@ -13096,6 +13115,8 @@ export interface operations {
             header?: {
                 /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The `ETag` of an earlier answer about this record. The write fails with 412 if it would replace something that has changed since, or if its times refer to another file. */
+                "If-Match"?: components["parameters"]["IfMatch"];
             };
             path: {
                 video: components["schemas"]["VideoID"];
@@ -13126,6 +13147,8 @@ export interface operations {
             header?: {
                 /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The `ETag` of an earlier answer about this record. The write fails with 412 if it would replace something that has changed since, or if its times refer to another file. */
+                "If-Match"?: components["parameters"]["IfMatch"];
             };
             path: {
                 video: components["schemas"]["VideoID"];
@@ -13283,6 +13306,8 @@ export interface operations {
             header?: {
                 /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The `ETag` of an earlier answer about this record. The write fails with 412 if it would replace something that has changed since, or if its times refer to another file. */
+                "If-Match"?: components["parameters"]["IfMatch"];
             };
             path: {
                 series: string;
@@ -13309,6 +13334,8 @@ export interface operations {
             header?: {
                 /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The `ETag` of an earlier answer about this record. The write fails with 412 if it would replace something that has changed since, or if its times refer to another file. */
+                "If-Match"?: components["parameters"]["IfMatch"];
             };
             path: {
                 series: string;
@@ -13787,6 +13814,8 @@ export interface operations {
             header?: {
                 /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The `ETag` of an earlier answer about this record. The write fails with 412 if it would replace something that has changed since, or if its times refer to another file. */
+                "If-Match"?: components["parameters"]["IfMatch"];
             };
             path: {
                 video: components["schemas"]["VideoID"];
@@ -13840,6 +13869,8 @@ export interface operations {
             header?: {
                 /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The `ETag` of an earlier answer about this record. The write fails with 412 if it would replace something that has changed since, or if its times refer to another file. */
+                "If-Match"?: components["parameters"]["IfMatch"];
             };
             path?: never;
             cookie?: never;
@@ -13893,6 +13924,8 @@ export interface operations {
             header?: {
                 /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The `ETag` of an earlier answer about this record. The write fails with 412 if it would replace something that has changed since, or if its times refer to another file. */
+                "If-Match"?: components["parameters"]["IfMatch"];
             };
             path?: never;
             cookie?: never;
@@ -13946,7 +13979,10 @@ export interface operations {
     setLogo: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description The `ETag` of an earlier answer about this record. The write fails with 412 if it would replace something that has changed since, or if its times refer to another file. */
+                "If-Match"?: components["parameters"]["IfMatch"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -13975,6 +14011,8 @@ export interface operations {
             header?: {
                 /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The `ETag` of an earlier answer about this record. The write fails with 412 if it would replace something that has changed since, or if its times refer to another file. */
+                "If-Match"?: components["parameters"]["IfMatch"];
             };
             path?: never;
             cookie?: never;
@@ -14024,6 +14062,8 @@ export interface operations {
             header?: {
                 /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The `ETag` of an earlier answer about this record. The write fails with 412 if it would replace something that has changed since, or if its times refer to another file. */
+                "If-Match"?: components["parameters"]["IfMatch"];
             };
             path: {
                 series: string;
@@ -14085,6 +14125,8 @@ export interface operations {
             header?: {
                 /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The `ETag` of an earlier answer about this record. The write fails with 412 if it would replace something that has changed since, or if its times refer to another file. */
+                "If-Match"?: components["parameters"]["IfMatch"];
             };
             path: {
                 contract: components["schemas"]["Address"];
@@ -14519,6 +14561,8 @@ export interface operations {
             header?: {
                 /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The `ETag` of an earlier answer about this record. The write fails with 412 if it would replace something that has changed since, or if its times refer to another file. */
+                "If-Match"?: components["parameters"]["IfMatch"];
             };
             path: {
                 video: components["schemas"]["VideoID"];
@@ -14603,6 +14647,8 @@ export interface operations {
             header?: {
                 /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The `ETag` of an earlier answer about this record. The write fails with 412 if it would replace something that has changed since, or if its times refer to another file. */
+                "If-Match"?: components["parameters"]["IfMatch"];
             };
             path?: never;
             cookie?: never;
@@ -14625,6 +14671,8 @@ export interface operations {
             header?: {
                 /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The `ETag` of an earlier answer about this record. The write fails with 412 if it would replace something that has changed since, or if its times refer to another file. */
+                "If-Match"?: components["parameters"]["IfMatch"];
             };
             path: {
                 video: components["schemas"]["VideoID"];
@@ -14655,6 +14703,8 @@ export interface operations {
             header?: {
                 /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The `ETag` of an earlier answer about this record. The write fails with 412 if it would replace something that has changed since, or if its times refer to another file. */
+                "If-Match"?: components["parameters"]["IfMatch"];
             };
             path: {
                 video: components["schemas"]["VideoID"];
@@ -14688,6 +14738,8 @@ export interface operations {
             header?: {
                 /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The `ETag` of an earlier answer about this record. The write fails with 412 if it would replace something that has changed since, or if its times refer to another file. */
+                "If-Match"?: components["parameters"]["IfMatch"];
             };
             path: {
                 video: components["schemas"]["VideoID"];
@@ -14714,6 +14766,8 @@ export interface operations {
             header?: {
                 /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The `ETag` of an earlier answer about this record. The write fails with 412 if it would replace something that has changed since, or if its times refer to another file. */
+                "If-Match"?: components["parameters"]["IfMatch"];
             };
             path: {
                 video: components["schemas"]["VideoID"];
@@ -14769,6 +14823,8 @@ export interface operations {
             header?: {
                 /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The `ETag` of an earlier answer about this record. The write fails with 412 if it would replace something that has changed since, or if its times refer to another file. */
+                "If-Match"?: components["parameters"]["IfMatch"];
             };
             path: {
                 video: components["schemas"]["VideoID"];
@@ -14799,6 +14855,8 @@ export interface operations {
             header?: {
                 /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The `ETag` of an earlier answer about this record. The write fails with 412 if it would replace something that has changed since, or if its times refer to another file. */
+                "If-Match"?: components["parameters"]["IfMatch"];
             };
             path: {
                 video: components["schemas"]["VideoID"];
@@ -14829,6 +14887,8 @@ export interface operations {
             header?: {
                 /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The `ETag` of an earlier answer about this record. The write fails with 412 if it would replace something that has changed since, or if its times refer to another file. */
+                "If-Match"?: components["parameters"]["IfMatch"];
             };
             path: {
                 video: components["schemas"]["VideoID"];
@@ -14859,6 +14919,8 @@ export interface operations {
             header?: {
                 /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The `ETag` of an earlier answer about this record. The write fails with 412 if it would replace something that has changed since, or if its times refer to another file. */
+                "If-Match"?: components["parameters"]["IfMatch"];
             };
             path: {
                 video: components["schemas"]["VideoID"];
@@ -14889,6 +14951,8 @@ export interface operations {
             header?: {
                 /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The `ETag` of an earlier answer about this record. The write fails with 412 if it would replace something that has changed since, or if its times refer to another file. */
+                "If-Match"?: components["parameters"]["IfMatch"];
             };
             path: {
                 video: components["schemas"]["VideoID"];
@@ -14919,6 +14983,8 @@ export interface operations {
             header?: {
                 /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The `ETag` of an earlier answer about this record. The write fails with 412 if it would replace something that has changed since, or if its times refer to another file. */
+                "If-Match"?: components["parameters"]["IfMatch"];
             };
             path: {
                 video: components["schemas"]["VideoID"];

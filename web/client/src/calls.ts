@@ -15,6 +15,19 @@ export interface CallOptions {
   signal?: AbortSignal;
   /** Repeats the answer of an earlier call with the same key. By default, each call has one of its own. */
   idempotencyKey?: string;
+  /** An ETag from `etagOf`. The call fails with 412 if it would replace something that has changed since. */
+  ifMatch?: string | undefined;
+}
+
+const etags = new WeakMap<object, string>();
+
+/** The ETag that came with an answer, if any. */
+export const etagOf = (answer: object): string | undefined => etags.get(answer);
+
+function withETag(answer: object, headers: Headers): object {
+  const etag = headers.get('etag');
+  if (etag) etags.set(answer, etag);
+  return answer;
 }
 
 type Empty = Record<never, never>;
@@ -61,6 +74,7 @@ export async function call(o: Options, name: Name, args: Record<string, unknown>
   });
   const search = String(new URLSearchParams(query.flatMap((key) => [take(key)].flat().map((value) => [key, value] as const)).flatMap(([key, value]) => (value === undefined ? [] : [[key, String(value)]]))));
   const headers: Record<string, string> = once ? { 'Idempotency-Key': options.idempotencyKey ?? random() } : {};
+  if (options.ifMatch) headers['If-Match'] = options.ifMatch;
   const file = rest.body as File['body'] | undefined;
   let body: BodyInit | undefined;
   if (file !== undefined) {
@@ -80,12 +94,12 @@ export async function call(o: Options, name: Name, args: Record<string, unknown>
   try {
     const answer = await send(o, { method, path: `${at}${search && `?${search}`}`, headers, ...(body !== undefined && { body }), signal: end.signal, repeatable: once === true || harmless === true || method === 'GET' || method === 'PUT' });
     if (answer.status === 204) return undefined;
-    if (answer.headers.get('content-type')?.startsWith('application/json')) return await answer.json();
+    if (answer.headers.get('content-type')?.startsWith('application/json')) return withETag(await answer.json(), answer.headers);
     if (answer.body) {
       unread = true; // the signal still ends it
       bodies.register(answer.body, free); // callers may keep the body alone
     }
-    return answer;
+    return withETag(answer, answer.headers);
   } finally {
     if (!unread) free();
   }

@@ -36,6 +36,7 @@ export function createClient(o: Options): Client {
   };
 }
 
+export { etagOf } from './calls.js';
 export { type Options, Problem, type ProblemBody } from './http.js';
 export { upload, type Source, type Upload } from './upload.js';
 export { verifyWebhook, WebhookError, type WebhookEvent } from './webhook.js';

@@ -3,7 +3,7 @@ import { getEventListeners } from 'node:events';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, it } from 'vitest';
-import { createClient, Problem, verifyWebhook, WebhookError } from '../package/index.js';
+import { createClient, etagOf, Problem, verifyWebhook, WebhookError } from '../package/index.js';
 
 const json = (status: number, body: unknown, headers: Record<string, string> = {}) => new Response(status === 204 ? null : JSON.stringify(body), { status, headers: { 'content-type': 'application/json', ...headers } });
 
@@ -35,6 +35,13 @@ it('puts each parameter where the route has it', async () => {
   expect(sent.map((s) => `${s.method} ${s.url} ${s.body}`)).toEqual(['PUT /v1/videos/a%20b/gate {"erc721":{"chain":1}}', 'DELETE /v1/videos/v1 ', 'GET /v1/videos?page_size=5 ']);
   expect(sent[0]?.headers.Authorization).toBe('Bearer sg_live_k');
   await expect(gate.getVideo({ video: '' })).rejects.toThrow('"video" is missing');
+});
+
+it('sends the ETag of an answer as If-Match, and does not retry a stale write', async () => {
+  const { gate, sent } = answering(json(200, { id: 'v1' }, { etag: '"a.b"' }), json(412, { type: 'x/changed', field: 'title' }));
+  const ifMatch = etagOf(await gate.getVideo({ video: 'v1' }));
+  await expect(gate.putGate({ video: 'v1', public: true }, { ifMatch })).rejects.toMatchObject({ kind: 'changed' });
+  expect(sent.map((s) => s.headers['If-Match'])).toEqual([undefined, '"a.b"']);
 });
 
 it('tries again with the same Idempotency-Key', async () => {
