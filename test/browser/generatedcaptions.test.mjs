@@ -138,7 +138,7 @@ test('a track that was changed meanwhile is overwritten only on request', async 
   await field('Text', 1).fill('Mine');
   await storeFile('WEBVTT\n\n00:00:01.000 --> 00:00:02.000\nTheirs\n');
   await press('Save captions');
-  await editor.getByRole('alertdialog', { name: 'this track was changed' }).waitFor();
+  await editor.getByRole('alert').getByText('Theirs').waitFor();
   assert.match(await storedFile(), /Theirs/);
 
   await press('Overwrite');

@@ -34,11 +34,25 @@ interface Options {
   signal?: AbortSignal;
   token?: string;
   headers?: Record<string, string>;
+  /** The answer that a change is based on. The origin refuses the change if it would replace anything newer. */
+  seen?: object | undefined;
+}
+
+const etags = new WeakMap<object, string>();
+
+/** The window gets this event when the origin refuses a change for that reason, so that the page loads what is stored. */
+export const conflictEvent = 'streamgate-conflict';
+
+/** What `call` returns for captions. */
+export interface TextFile {
+  text: string;
 }
 
 /** Sends a request with a JSON body, or with a file, and returns the answer's JSON or WebVTT. A cookie says who asks, or `token`. */
 export async function call<T>(method: string, path: string, body?: unknown, options: Options = {}): Promise<T> {
-  const { signal, token, headers } = options;
+  const { signal, token, seen } = options;
+  const etag = seen && etags.get(seen);
+  const headers = { ...options.headers, ...(etag && { 'If-Match': etag }) };
   const file = body instanceof Blob;
   const late = AbortSignal.timeout(file ? 20 * within : within);
   const resp = await fetch(path, {
@@ -52,12 +66,20 @@ export async function call<T>(method: string, path: string, body?: unknown, opti
     const p = await problemOf(resp);
     const expired = p.status === 401 && !/^\/v1\/log(in|out)/.test(path);
     if (expired && (await signedOut())) return call(method, path, body, options);
+    if (isConflict(p)) dispatchEvent(new Event(conflictEvent));
     throw p;
   }
+
+  const answer = await bodyOf(resp);
+  if (answer) etags.set(answer, resp.headers.get('etag') ?? '');
+  return answer as T;
+}
+
+async function bodyOf(resp: Response): Promise<object | undefined> {
   const text = await resp.text();
   const type = resp.headers.get('content-type') ?? '';
-  if (type.startsWith('text/vtt')) return text as T;
-  return (text && type.includes('json') ? JSON.parse(text) : undefined) as T;
+  if (type.startsWith('text/vtt')) return { text };
+  return text && type.includes('json') ? JSON.parse(text) : undefined;
 }
 
 async function problemOf(resp: Response): Promise<Problem> {
@@ -68,3 +90,9 @@ async function problemOf(resp: Response): Promise<Problem> {
 
 /** Whether the origin does not have what was asked for. */
 export const absent = (e: unknown): boolean => e instanceof Problem && e.status === 404;
+
+/** Whether a change was refused because what it would replace has changed since it was `seen`. */
+export const isConflict = (e: unknown): boolean => e instanceof Problem && e.status === 412;
+
+/** Whether that is because the video has another file. */
+export const isAboutOldFile = (e: unknown): boolean => e instanceof Problem && isConflict(e) && e.field === 'file';

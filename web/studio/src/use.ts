@@ -1,6 +1,6 @@
 // Loads data for a component and keeps it fresh.
 import { useCallback, useEffect, useRef, useState } from 'preact/hooks';
-import { call } from './api';
+import { call, conflictEvent } from './api';
 import type { Series } from './types';
 
 /** What a component knows about some data: nothing yet, the data, or why it could not be loaded. */
@@ -9,8 +9,8 @@ export interface Loaded<T> {
   error: unknown;
   /** Loads it again, without showing that. */
   reload: () => void;
-  /** Replaces the data by what a change has answered. */
-  set: (data: T) => void;
+  /** Replaces the data by what a change has answered, and returns that. */
+  set: (data: T) => T;
 }
 
 /**
@@ -44,16 +44,26 @@ export function useLoad<T>(path: string | null, every = 0): Loaded<T> {
     };
   }, [path, every, round]);
   const reload = useCallback(() => setRound((n) => n + 1), []);
+  useReloadOnConflict(reload);
   const set = useCallback(
     (data: T) => {
       latest.current++; // an answer that is still under way is older
       setState({ path, data });
       if (every > 0) setRound((n) => n + 1);
+      return data;
     },
     [path, every],
   );
   const fits = state.path === path;
   return { data: fits ? state.data : undefined, error: fits ? state.error : undefined, reload, set };
+}
+
+/** `reload` must be the same function in every render. */
+export function useReloadOnConflict(reload: () => unknown): void {
+  useEffect(() => {
+    addEventListener(conflictEvent, reload);
+    return () => removeEventListener(conflictEvent, reload);
+  }, [reload]);
 }
 
 /** All series, empty until they are loaded. The API returns them in pages. */

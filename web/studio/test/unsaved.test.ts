@@ -10,7 +10,12 @@ import { mayLeave } from '../src/saving/unsaved';
 async function show(save: (text: string) => Promise<unknown>): Promise<() => Draft<string>> {
   let draft: Draft<string>;
   const Field = (): null => {
-    draft = useAutosave<string>('stored', save, (text) => !text.includes('?'));
+    draft = useAutosave<string>(
+      {},
+      'stored',
+      (text) => save(text).then(() => ({})),
+      (text) => !text.includes('?'),
+    );
     return null;
   };
   await act(() => render(h(Field, {}), document.body));

@@ -1,11 +1,12 @@
 // Corrects the text and times of a track.
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { absent, call } from '../api';
+import { absent, call, isAboutOldFile, isConflict, type TextFile } from '../api';
 import { spoken, t } from '../lang';
+import { Conflict } from '../saving/conflict';
 import { useUnsaved } from '../saving/unsaved';
-import type { Caption, Video } from '../types';
-import { Confirm, ConfirmButton, Fault, focus } from '../ui/bits';
+import type { Caption } from '../types';
+import { ConfirmButton, Fault, focus } from '../ui/bits';
 import { save as download } from '../ui/files';
 import type { ReadNote } from '../ui/readnotes';
 import { useAct } from '../use';
@@ -28,15 +29,8 @@ export interface EditorProps {
 
 /** The track as it was when the editor opened. */
 interface Stored {
-  file: string;
+  file: TextFile;
   cues: Cue[];
-  replacedAt: string | undefined;
-}
-
-/** When the track's video was last trimmed or got another file. */
-async function replacedAt(trackPath: string): Promise<string | undefined> {
-  const video = await call<Pick<Video, 'replaced'>>('GET', trackPath.replace(/\/captions\/.*/, '?fields=replaced'));
-  return video.replaced?.at;
 }
 
 export function CaptionEditor(props: EditorProps): JSX.Element {
@@ -45,9 +39,8 @@ export function CaptionEditor(props: EditorProps): JSX.Element {
   const loading = useAct();
   useEffect(() => {
     void loading.run(async () => {
-      const at = await replacedAt(path); // first, so that a trim in between is noticed
-      const file = await call<string>('GET', path);
-      setStored({ file, cues: parse(file), replacedAt: at });
+      const file = await call<TextFile>('GET', path);
+      setStored({ file, cues: parse(file.text) });
     });
   }, [path]);
 
@@ -71,27 +64,32 @@ export function CaptionEditor(props: EditorProps): JSX.Element {
   );
 }
 
-/** The track's present text. Unlike its `revision`, the text also tells of changes to a track from the video's file. */
-async function currentFile(path: string): Promise<string> {
-  try {
-    return await call<string>('GET', path);
-  } catch (error) {
-    if (!absent(error)) throw error;
-    throw new Error(t('This track was removed meanwhile. Download your version, and add it as new captions.'));
-  }
+const maxDifferences = 20; // lines of each kind
+
+/** The captions that were removed (−) and added (+). One that was changed is both. */
+function differences(before: Cue[], after: Cue[]): string {
+  const linesOf = (cues: Cue[]): Set<string> => new Set(cues.map((cue) => write([cue]).replace('WEBVTT', '').trim()));
+  const only = (sign: string, these: Set<string>, others: Set<string>): string[] => {
+    const lines = [...these].filter((line) => !others.has(line)).map((line) => `${sign} ${line}`);
+    return lines.length > maxDifferences ? [...lines.slice(0, maxDifferences), '…'] : lines;
+  };
+
+  const was = linesOf(before);
+  const now = linesOf(after);
+  return [...only('−', was, now), ...only('+', now, was)].join('\n') || t('The same captions, with other details.');
 }
 
 function Editing({ path, track, fileName, saved, close, stored }: EditorProps & { stored: Stored }): JSX.Element {
   const draft = useDraft(stored.cues);
   const saving = useAct();
   const [reveal, setReveal] = useState<{ number: number }>();
-  const [theirs, setTheirs] = useState<string>(); // the file that someone else has saved meanwhile
+  const [theirs, setTheirs] = useState<{ error: unknown; file: TextFile }>(); // the file that someone else has saved meanwhile
   useUnsaved(draft.isChanged);
 
   const asFile = (): Blob => new Blob([write(draft.cues)], { type: 'text/vtt' });
 
-  /** Saves the draft, if the track is still `expected`. */
-  const store = async (expected: string): Promise<void> => {
+  /** Saves the draft, if the track is still as it was `seen`. */
+  const store = async (seen: TextFile): Promise<void> => {
     const kept = draft.cues.filter(hasText);
     if (kept.length === 0) throw new Error(t('No caption is left. To delete them all, remove the track.'));
 
@@ -101,23 +99,25 @@ function Editing({ path, track, fileName, saved, close, stored }: EditorProps & 
       throw new Error(t('Not saved: correct the times of caption {number}.', { number: wrong.number }));
     }
 
-    const current = await currentFile(path);
-    if (current !== expected && (await replacedAt(path)) !== stored.replacedAt) {
-      setTheirs(undefined);
-      throw new Error(
-        t('Not saved: the video was trimmed or replaced, so these times are out of step. Cancel, and edit again.'),
-      );
+    setTheirs(undefined);
+    try {
+      const answer = await call<{ read?: { notes?: ReadNote[] } }>('PUT', `${path}?shift=0`, asFile(), { seen });
+      saved(answer.read?.notes ?? []);
+    } catch (error) {
+      if (absent(error))
+        throw new Error(t('This track was removed meanwhile. Download your version, and add it as new captions.'));
+      if (isAboutOldFile(error)) {
+        throw new Error(
+          t('Not saved: the video was trimmed or replaced, so these times are out of step. Cancel, and edit again.'),
+        );
+      }
+      if (!isConflict(error)) throw error;
+      setTheirs({ error, file: await call<TextFile>('GET', path) });
     }
-
-    setTheirs(current === expected ? undefined : current);
-    if (current !== expected) return;
-
-    const answer = await call<{ read?: { notes?: ReadNote[] } }>('PUT', `${path}?shift=0`, asFile());
-    saved(answer.read?.notes ?? []);
   };
 
-  const save = (expected: string): void => {
-    if (draft.isChanged) void saving.run(() => store(expected));
+  const save = (seen: TextFile): void => {
+    if (draft.isChanged) void saving.run(() => store(seen));
     else close();
   };
 
@@ -135,13 +135,9 @@ function Editing({ path, track, fileName, saved, close, stored }: EditorProps & 
       </fieldset>
       <Fault error={saving.error} />
       {theirs !== undefined && (
-        <Confirm
-          question={t('Not saved: this track was changed while you were editing. Overwrite those changes?')}
-          yes={t('Overwrite')}
-          no={t('Keep editing')}
-          does={() => save(theirs)}
-          close={() => setTheirs(undefined)}
-        />
+        <Conflict error={theirs.error} overwrite={() => save(theirs.file)} discard={close}>
+          {differences(stored.cues, parse(theirs.file.text))}
+        </Conflict>
       )}
       <div class="buttons">
         <button type="button" class="main" disabled={saving.busy} onClick={() => save(stored.file)}>

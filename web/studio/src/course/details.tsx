@@ -13,11 +13,12 @@ export const untitled = (): string => t('Untitled course');
 
 export function Details({ series, lessons, save }: Editor): JSX.Element {
   const title = useAutosave(
+    series,
     series.title === untitled() ? '' : series.title,
-    (text) => save({ title: text.trim() }),
+    (text, seen) => save({ title: text.trim() }, seen),
     (text) => text.trim() !== '',
   );
-  const description = useAutosave(series.description ?? '', (text) => save({ description: text }));
+  const description = useAutosave(series, series.description ?? '', (text, seen) => save({ description: text }, seen));
   const isEmptied = title.isUnsaved && !title.value.trim();
   const [first] = lessons;
 
@@ -53,7 +54,7 @@ export function Details({ series, lessons, save }: Editor): JSX.Element {
           <p class="note">
             {t('The cover is the thumbnail of the trailer, or else of a lesson. Change it on that video’s page.')}
           </p>
-          <SeriesTrailer key={prepared(first)} series={series} set={(trailer) => save({ trailer })} />
+          <SeriesTrailer key={prepared(first)} series={series} set={(trailer) => save({ trailer }, series)} />
         </Fold>
       )}
     </Step>

@@ -12,7 +12,7 @@ export interface Editor extends Course, Editing {
   /** Returns the id of the series, which a new course gets with its first change. */
   ensureSeries: () => Promise<string>;
   /** Changes the series. */
-  save: (what: Partial<Series>) => Promise<void>;
+  save: (what: Partial<Series>, seen: object | undefined) => Promise<Series>;
   reload: () => Promise<void>;
 }
 

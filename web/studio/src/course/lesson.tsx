@@ -45,7 +45,7 @@ export function Lesson({ lesson: v, arrows, editor }: Props): JSX.Element {
     const does = (): void => {
       if (edits.free) edit({ free: others });
       setTicked(free);
-      void run(() => change(v.id, { free })).then(() => setTicked(undefined));
+      void run(() => change(v.id, { free }, v)).then(() => setTicked(undefined));
     };
     if (!v.playable) does();
     else if (!free)
@@ -60,7 +60,7 @@ export function Lesson({ lesson: v, arrows, editor }: Props): JSX.Element {
     const hasFile = status.wants !== 'file';
     const takeOut = async (): Promise<void> => {
       await unpublish(v.id);
-      await change(v.id, { series: '' });
+      await change(v.id, { series: '' }, v);
     };
     ask({
       question: hasFile

@@ -38,7 +38,7 @@ export function Lessons(editor: Editor): JSX.Element {
     <Step number={2} title={t('Lessons')} hint={hint}>
       <DropAnywhere dropped={take} />
       {!isEmpty && (
-        <Order videos={lessons} save={(videos) => save({ videos })}>
+        <Order series={editor.series} videos={lessons} save={(videos, seen) => save({ videos }, seen)}>
           {(lesson, arrows) => <Lesson lesson={lesson} arrows={arrows} editor={editor} />}
         </Order>
       )}

@@ -4,7 +4,7 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { t } from '../lang';
 import { useAutosave } from '../saving/autosave';
 import { NotSaved } from '../saving/failures';
-import type { Video } from '../types';
+import type { Series, Video } from '../types';
 import { byTitle } from '../upload/uploads';
 
 /** The list with one entry at another place, or at the nearest end. */
@@ -15,16 +15,17 @@ export function moved(ids: string[], id: string, place: number): string[] {
 }
 
 interface Props {
+  series: Series;
   videos: Video[];
   /** Resolves once `videos` has the new order. */
-  save: (ids: string[]) => Promise<void>;
+  save: (ids: string[], seen: object | undefined) => Promise<Series>;
   /** A row, after its position. */
   children: (video: Video, arrows: JSX.Element) => JSX.Element;
 }
 
-export function Order({ videos, save, children: row }: Props): JSX.Element {
+export function Order({ series, videos, save, children: row }: Props): JSX.Element {
   const stored = videos.map((v) => v.id);
-  const order = useAutosave(stored, save);
+  const order = useAutosave(series, stored, save);
   // Videos can come and go while a new order is being saved.
   const shown = [...new Set([...order.value, ...stored])].filter((id) => stored.includes(id));
   const [said, say] = useState('');
@@ -85,7 +86,7 @@ export function Order({ videos, save, children: row }: Props): JSX.Element {
   const from = shown.indexOf(dragged);
   return (
     <>
-      <NotSaved draft={order} />
+      <NotSaved draft={order} show={(ids) => ids.map((id, i) => `${i + 1}. ${byId.get(id)?.title}`).join('\n')} />
       <ol class="lessons">
         {shown
           .flatMap((id) => byId.get(id) ?? [])

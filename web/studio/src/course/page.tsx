@@ -80,10 +80,11 @@ function Page({ id, part, created }: { id: string; part: string; created: (id: s
     });
     return creating.current;
   };
-  const save = (what: Partial<Series>): Promise<void> =>
+  const save = (what: Partial<Series>, seen: object | undefined): Promise<Series> =>
     changes.store(async () => {
-      await call('PATCH', `/v1/series/${await ensureSeries(what.title)}`, what);
+      const series = await call<Series>('PATCH', `/v1/series/${await ensureSeries(what.title)}`, what, { seen });
       await course.reload();
+      return series;
     });
 
   useEffect(() => {

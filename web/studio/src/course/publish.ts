@@ -46,7 +46,8 @@ export function lackText({ choices }: { choices: Choice[] }): string {
 export const isOnHomePage = ({ series, lessons }: Course): boolean =>
   series.visibility === 'public' && lessons.some((v) => v.listed);
 
-const change = (id: string, what: Partial<Series>): Promise<Series> => call('PATCH', `/v1/series/${id}`, what);
+const change = (seen: Series, what: Partial<Series>): Promise<Series> =>
+  call('PATCH', `/v1/series/${seen.id}`, what, { seen });
 
 /** The membership's pass, if the course is to leave it. Its prices then stay for the other courses. */
 export function leftMembership(series: Series, market: Market, choices: Choice[]): Collection | undefined {
@@ -134,15 +135,16 @@ async function setGate(
 
   // The question may have been open for long, and a pass that was added meanwhile must stay.
   const now = question ? await call<Series>('GET', `/v1/series/${series.id}`) : series;
-  await change(series.id, { gate: withPasses(now.gate, passes, left) });
+  await change(now, { gate: withPasses(now.gate, passes, left) });
   return true;
 }
 
 async function addToBundle(id: string, pass: Collection): Promise<void> {
-  const { gate, title } = await call<Series>('GET', `/v1/series/${id}`);
+  const series = await call<Series>('GET', `/v1/series/${id}`);
+  const { gate, title } = series;
   if (admits(gate, pass)) return;
   if (!gate || gate.public === true) throw new Error(t('“{title}” is not for sale any more.', { title }));
-  await change(id, { gate: withPasses(gate, [pass]) });
+  await change(series, { gate: withPasses(gate, [pass]) });
 }
 
 async function publishLessons(course: Course, edits: Edits): Promise<void> {
@@ -152,7 +154,7 @@ async function publishLessons(course: Course, edits: Edits): Promise<void> {
 
   const listed = edits.isOnHomePage ?? isOnHomePage(course);
   const moves = listed !== isOnHomePage(course);
-  if (moves) await change(series.id, { visibility: listed ? 'public' : 'episodes' });
+  if (moves) await change(series, { visibility: listed ? 'public' : 'episodes' });
 
   const drafts = edits.keepsDrafts ? [] : draftsOf(course);
   const relisted = edits.isOnHomePage === undefined ? drafts : lessons;

@@ -4,6 +4,7 @@ import { call } from '../api';
 import { listOf } from '../gate/impact';
 import type { Collection, Schemas } from '../passes/pass';
 import type { Series, Video } from '../types';
+import { useReloadOnConflict } from '../use';
 
 export type CardSale = Schemas['CardSale'] & { lacksVideos?: boolean };
 
@@ -88,5 +89,6 @@ export function useRecords<T>(read: () => Promise<T>, key: string): Records<T> {
     addEventListener('focus', reload);
     return () => removeEventListener('focus', reload);
   }, [key, reload]);
+  useReloadOnConflict(reload);
   return { data: state.data, error: state.error, reload };
 }

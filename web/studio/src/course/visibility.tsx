@@ -2,8 +2,8 @@
 import type { JSX } from 'preact';
 import { t } from '../lang';
 import type { Series } from '../types';
-import { useAct } from '../use';
-import { Fault } from '../ui/bits';
+import { useAutosave } from '../saving/autosave';
+import { NotSaved } from '../saving/failures';
 import type { Editor } from './editor';
 import { Fold } from './step';
 
@@ -22,7 +22,13 @@ const visibilities = (): [NonNullable<Series['visibility']>, string, string][] =
 ];
 
 export function Visibility({ series, save }: Editor): JSX.Element {
-  const act = useAct();
+  const draft = useAutosave(series, series.visibility, (visibility, seen) => save({ visibility }, seen));
+  const choose = (visibility: typeof draft.value): void => {
+    draft.set(visibility);
+    draft.onBlur();
+  };
+  const nameOf = (stored: typeof draft.value): string => visibilities().find(([v]) => v === stored)?.[1] ?? '';
+
   return (
     <Fold name={t('How viewers find it')}>
       <fieldset>
@@ -32,8 +38,8 @@ export function Visibility({ series, save }: Editor): JSX.Element {
             <input
               type="radio"
               name="visibility"
-              checked={series.visibility === visibility}
-              onChange={() => void act.run(() => save({ visibility }))}
+              checked={draft.value === visibility}
+              onChange={() => choose(visibility)}
             />
             <span>
               <b>{name}</b>
@@ -42,7 +48,7 @@ export function Visibility({ series, save }: Editor): JSX.Element {
           </label>
         ))}
       </fieldset>
-      <Fault error={act.error} />
+      <NotSaved draft={draft} show={nameOf} />
     </Fold>
   );
 }

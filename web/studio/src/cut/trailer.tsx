@@ -17,7 +17,7 @@ import { canBeCut } from './frames';
 
 export function VideoTrailer({ video: v, save }: SectionProps): JSX.Element {
   const set = async (trailer: string): Promise<void> => {
-    const changed = await change(v.id, { trailer });
+    const changed = await change(v.id, { trailer }, v);
     await save(async () => changed);
   };
   const hint = t('People without a pass can watch it before they decide');
@@ -29,15 +29,16 @@ export function SeriesTrailer({
   set,
 }: {
   series: Series;
-  set: (trailer: string) => Promise<void>;
+  set: (trailer: string) => Promise<unknown>;
 }): JSX.Element {
   const first = series.videos?.[0];
-  const film = useLoad<Video>(first ? videoPath(first) : null).data;
+  const film = useLoad<Video>(first ? videoPath(first) : null);
+  useEffect(film.reload, [series.trailer]); // making one changes the episode too
   const hint = t('For all episodes that have no trailer of their own');
   return (
     <Trailer
       trailer={series.trailer}
-      film={film}
+      film={film.data}
       hint={hint}
       make={t('Make a trailer from the first episode')}
       set={set}
@@ -52,14 +53,14 @@ interface Props {
   hint: string;
   make: string;
   /** Sets the trailer, or none for an empty id. */
-  set: (trailer: string) => Promise<void>;
+  set: (trailer: string) => Promise<unknown>;
 }
 
 function Trailer({ trailer, film, hint, make, set }: Props): JSX.Element {
   const act = useAct();
   const makeOpening = (of: Video, seconds: number): void =>
     void act.run(async () => {
-      const made = await call<Video>('POST', `/v1/videos/${of.id}:makeTrailer`, { to_seconds: seconds });
+      const made = await call<Video>('POST', `/v1/videos/${of.id}:makeTrailer`, { to_seconds: seconds }, { seen: of });
       await set(made.id);
     });
   return (

@@ -3,7 +3,7 @@ import '../css/trim.css';
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { clock } from '../../../player/src/text/clock';
-import { call } from '../api';
+import { call, isConflict } from '../api';
 import { t } from '../lang';
 import { AtPlayhead } from '../preview/playhead';
 import { go, to } from '../route';
@@ -28,7 +28,7 @@ export function Trim(part: SectionProps): JSX.Element {
   const content = (): JSX.Element => {
     if (trimming && trimming === v.replacement) return <NextFile {...part} />;
     if (!canBeCut(v)) return <p class="soft">{t('You can trim the recording once it is ready in all sizes.')}</p>;
-    if (isOpen) return <Editor key={v.replaced?.at} {...part} started={started} />;
+    if (isOpen) return <Editor {...part} started={started} />;
     return (
       <>
         {trimming && v.replaced && (
@@ -82,6 +82,7 @@ function Editor({ video: v, save, started }: SectionProps & { started: (record: 
   const keeps = wantsToKeep && canKeep(v) && !dropPrevious;
   const roomWarning = useRoomWarning(v);
   const trailerWarning = useTrailerWarning(v);
+  const [seen, setSeen] = useState(v); // the times belong to its file
   const act = useAct();
   const [first, end] = [frames.typed(from), frames.typed(until)];
   const problem = problemOf(frames, first, end);
@@ -90,20 +91,24 @@ function Editor({ video: v, save, started }: SectionProps & { started: (record: 
   const trim = (): void =>
     void act.run(async () => {
       const request = { ...range, drop_previous: dropPrevious, keep_previous: keeps };
-      const record = await call<Video>('POST', `/v1/videos/${v.id}:trim`, request);
+      const record = await call<Video>('POST', `/v1/videos/${v.id}:trim`, request, { seen });
       await save(async () => undefined); // loads the video, which now has a replacement
       started(record.id);
     });
   const clip = (): void =>
-    void act.run(async () => go(to('video', (await call<Video>('POST', `/v1/videos/${v.id}:clip`, range)).id)));
-  const canCut = !problem && !isAll && !act.busy;
+    void act.run(async () =>
+      go(to('video', (await call<Video>('POST', `/v1/videos/${v.id}:clip`, range, { seen })).id)),
+    );
+  const isOutdated = seen.replaced?.at !== v.replaced?.at || seen.replacement !== v.replacement;
+  const canCut = !problem && !isAll && !act.busy && !isOutdated;
   const kept = { length: clock(range.to_seconds - range.from_seconds), whole: clock(duration(v)) };
   return (
     <div class="stack">
       <div class="ends">
-        <End video={v} is="start" text={from} set={setFrom} />
-        <End video={v} is="end" text={until} set={setUntil} />
+        <End key={`start ${v.replaced?.at}`} video={v} is="start" text={from} set={setFrom} />
+        <End key={`end ${v.replaced?.at}`} video={v} is="end" text={until} set={setUntil} />
       </div>
+      {isOutdated && !act.busy && <OtherFile video={v} accept={() => setSeen(v)} />}
       <p role="status" class={problem ? 'stop' : ''}>
         {problem || t('You keep {length} of {whole}. Captions and chapters move along.', kept)}
       </p>
@@ -135,8 +140,25 @@ function Editor({ video: v, save, started }: SectionProps & { started: (record: 
           {t('Save as a new clip')}
         </button>
       </div>
-      <Fault error={act.error} />
+      {!isConflict(act.error) && <Fault error={act.error} />}
     </div>
+  );
+}
+
+/** Asks to look at the times again, because the file has changed since the editor opened. */
+function OtherFile({ video: v, accept }: { video: Video; accept: () => void }): JSX.Element {
+  const why = v.replacement
+    ? t('Another trim or replacement of this video has been started. Trimming now would cancel it.')
+    : t('The video has another file now, which is {length} long. Check the start and the end.', {
+        length: clock(duration(v)),
+      });
+  return (
+    <p class="stop" role="alert">
+      {why}{' '}
+      <button type="button" onClick={accept}>
+        {t('Use these times')}
+      </button>
+    </p>
   );
 }
 

@@ -19,16 +19,21 @@ interface Editing {
   saved: Gate | undefined;
   save: (gate: Gate) => void;
   edited: () => void;
+  discarded: () => void;
   busy: boolean;
   /** Shown below the heading. */
   children: ComponentChildren;
 }
 
-export function Builder({ rules: before, saved, save, edited, busy, children }: Editing): JSX.Element {
+export function Builder({ rules: before, saved, save, edited, discarded, busy, children }: Editing): JSX.Element {
   const [rules, setDraft] = useState(before);
   const setRules = (next: Rules): void => {
     setDraft(next);
     edited();
+  };
+  const discard = (): void => {
+    setRules(before);
+    discarded();
   };
   const [naming, setNaming] = useState(false); // a list of wallets is open, which saving would discard
   const gate = write(rules);
@@ -46,7 +51,7 @@ export function Builder({ rules: before, saved, save, edited, busy, children }: 
         <div class="buttons">
           {naming && <span class="note">{t('Finish the list of wallets first.')}</span>}
           {changed && !naming && (
-            <button type="button" onClick={() => setRules(before)}>
+            <button type="button" onClick={discard}>
               {t('Discard changes')}
             </button>
           )}

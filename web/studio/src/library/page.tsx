@@ -65,7 +65,7 @@ export function Library({ series, children }: { series?: Series; children?: Comp
   if (videos?.length === 0 && !filter && write && uploads.length === 0) return <Welcome />;
   const join = series && ((id: string): void => {
     // One after the other, because the series has its videos in the order in which they join.
-    joined.current = joined.current.then(() => joining.run(() => change(id, { series: series.id }))).then(page.reload);
+    joined.current = joined.current.then(() => joining.run(() => change(id, { series: series.id }, undefined))).then(page.reload);
   });
   const target = { metadata: metadataOf(options), ...(join && { made: join }) };
   const take = (files: File[]): void => void send(files, target).then((video) => {

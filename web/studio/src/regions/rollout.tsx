@@ -21,7 +21,7 @@ export function Release({ may }: { may: boolean }): JSX.Element | null {
   const staged = releases.data && stagedOf(releases.data.releases, all);
   const shown = latest && (active || latest.version === staged?.version || Date.now() - Date.parse(latest.since) < shownFor);
   if (!shown && !staged) return null;
-  const changed = (r: Rollout): void => rollouts.set({ rollouts: [r, ...all.filter((other) => other.id !== r.id)] });
+  const changed = (r: Rollout): void => void rollouts.set({ rollouts: [r, ...all.filter((other) => other.id !== r.id)] });
   return (
     <section class="release lower" aria-label={t('Release')}>
       {shown && <Progress key={latest.id} rollout={latest} may={may} changed={changed} />}

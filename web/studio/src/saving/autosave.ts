@@ -1,5 +1,6 @@
 // Saves what is typed without a button.
 import { useCallback, useEffect, useRef, useState } from 'preact/hooks';
+import { isConflict } from '../api';
 import { useUnsaved } from './unsaved';
 
 const settle = 1_200; // ms after the last change until it is saved
@@ -8,6 +9,7 @@ const settle = 1_200; // ms after the last change until it is saved
 export interface Draft<T> {
   /** What was typed until that is stored, and then what the origin made of it. */
   value: T;
+  stored: T;
   /** Why the last attempt to save it failed. */
   error: unknown;
   isUnsaved: boolean;
@@ -16,39 +18,51 @@ export interface Draft<T> {
   onFocus: () => void;
   /** Saves at once. */
   onBlur: () => void;
+  /** After a conflict, saves `value` in place of `stored`. */
+  overwrite: () => void;
+  /** Returns to `stored`. */
+  discard: () => void;
 }
 
 const same = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 interface Typed<T> {
   value: T;
-  state: 'typed' | 'stored' | 'failed';
+  state: 'typed' | 'stored' | 'failed' | 'conflict';
   error?: unknown;
 }
 
 /**
  * Saves a value after a pause, when its field is left, before the page changes, and when the browser is back online.
  * Leaving asks first if the value is not `valid` or cannot be stored; closing the tab asks while anything is pending.
+ *
+ * `stored` is a part of `record`, an answer of the origin. `save` must send `seen`, and return the origin's answer.
  */
 export function useAutosave<T>(
+  record: object | undefined,
   stored: T,
-  save: (value: T) => Promise<unknown>,
+  save: (value: T, seen: object | undefined) => Promise<object>,
   valid: (value: T) => boolean = () => true,
 ): Draft<T> {
   const [draft, setDraft] = useState<Typed<T>>();
   const typing = useRef(false);
   const queue = useRef(Promise.resolve(true)); // one save at a time, so the last one wins
-  const latest = useRef({ draft, stored, save, valid });
-  latest.current = { draft, stored, save, valid };
+  const latest = useRef({ draft, record, stored, save, valid });
+  latest.current = { draft, record, stored, save, valid };
+  const seen = useRef(record); // what the draft is based on, whatever the page loads meanwhile
+  if (!draft) seen.current = record;
   const keep = useCallback((): Promise<boolean> => {
     queue.current = queue.current.then(async () => {
       const { draft: mine, ...now } = latest.current;
       if (!mine || !now.valid(mine.value)) return !mine;
+      const isStored = same(mine.value, now.stored);
+      if (mine.state === 'conflict' && !isStored) return false;
+
       try {
-        if (mine.state !== 'stored' && !same(mine.value, now.stored)) await now.save(mine.value);
+        if (mine.state !== 'stored') seen.current = isStored ? now.record : await now.save(mine.value, seen.current);
         mine.state = 'stored';
       } catch (error) {
-        mine.state = 'failed';
+        mine.state = isConflict(error) ? 'conflict' : 'failed';
         mine.error = error;
       }
       const done = mine.state === 'stored';
@@ -72,14 +86,24 @@ export function useAutosave<T>(
       if (latest.current.draft?.state === 'typed') void keep();
     };
   }, []);
+  const replace = (next: Typed<T> | undefined): void => {
+    latest.current.draft = next;
+    setDraft(next);
+  };
+  const value = draft ? draft.value : stored;
+  const hasConflict = draft?.state === 'conflict' && isUnsaved;
   return {
-    value: draft ? draft.value : stored,
-    error: draft?.state === 'failed' ? draft.error : undefined,
+    value,
+    stored,
+    error: draft?.state === 'failed' || hasConflict ? draft.error : undefined,
     isUnsaved,
-    set: (value) => {
-      latest.current.draft = { value, state: 'typed' };
-      setDraft(latest.current.draft);
+    set: (typed) => replace(hasConflict ? { ...draft, value: typed } : { value: typed, state: 'typed' }),
+    overwrite: () => {
+      seen.current = record;
+      replace({ value, state: 'typed' });
+      void keep();
     },
+    discard: () => replace(undefined),
     onFocus: () => {
       typing.current = true;
     },

@@ -9,7 +9,7 @@ type Change = () => Promise<unknown>;
 
 export interface Changes {
   /** For a field. It rejects on failure, and disables no button, because the click that left the field would be lost. */
-  store: (change: Change) => Promise<void>;
+  store: <T>(change: () => Promise<T>) => Promise<T>;
   /** For a button. It sets `busy` and `error`, and returns whether the change was made. */
   act: (change: Change) => Promise<boolean>;
   busy: boolean;
@@ -26,11 +26,13 @@ export function useChanges(): Changes {
   const [savedAt, setSavedAt] = useState('');
   const unsaved = useAnyUnsaved();
   const queue = useRef<Promise<unknown>>(Promise.resolve());
-  const store = async (change: Change): Promise<void> => {
+  const store = async <T>(change: () => Promise<T>): Promise<T> => {
     setSending((n) => n + 1);
-    queue.current = queue.current.then(change, change);
-    await queue.current.finally(() => setSending((n) => n - 1));
+    const sent = queue.current.then(change, change);
+    queue.current = sent;
+    const answer = await sent.finally(() => setSending((n) => n - 1));
     setSavedAt(time(new Date()));
+    return answer;
   };
   const statusOf = (isUnsaved: boolean): string => {
     if (sending > 0) return t('Saving');

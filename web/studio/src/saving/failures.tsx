@@ -1,13 +1,22 @@
 // Says that a change was not saved, where the creator is looking.
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import { isConflict } from '../api';
 import { words } from '../errors';
 import { t } from '../lang';
 import type { Draft } from './autosave';
+import { Conflict } from './conflict';
 
-/** Goes below a field that saves itself. */
-export function NotSaved<T>({ draft }: { draft: Draft<T> }): JSX.Element | null {
+/** Goes below a field that saves itself. `show` writes a value that is no text. */
+export function NotSaved<T>({
+  draft,
+  show = String,
+}: {
+  draft: Draft<T>;
+  show?: (value: T) => string;
+}): JSX.Element | null {
   if (!draft.error) return null;
+  if (isConflict(draft.error)) return <Conflict {...draft}>{show(draft.stored)}</Conflict>;
   return (
     <p class="stop" role="alert">
       {t('Not saved.')} {words(draft.error)}{' '}

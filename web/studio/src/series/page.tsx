@@ -13,7 +13,7 @@ import { seriesCode } from '../share/code';
 import { EmbedCode } from '../share/embed';
 import { SeriesSites } from '../share/sites';
 import { ShopLink } from '../site/shop';
-import type { Series } from '../types';
+import type { Gate, Series } from '../types';
 import { useLoad } from '../use';
 import { useMay } from '../signin/who';
 
@@ -24,10 +24,10 @@ export function SeriesPage({ id, part }: { id: string; part: string }): JSX.Elem
   const s = series.data;
   if (!s && absent(series.error)) return <EmptyState sign="no" title={t('There is no such series')} buttons={<a class="button main" href={to('videos')}>{t('All videos')}</a>} />;
   if (!s) return series.error ? <Failed error={series.error} again={series.reload} /> : <Skeleton />;
-  const change = (what: Partial<Series>): Promise<void> => call<Series>('PATCH', `/v1/series/${id}`, what).then(series.set);
   if (part === 'gate') {
     const warning = s.gate && <WholeSeries series={s} />;
-    return <GatePage of={s.title} back={to('series', id)} gate={s.gate} warning={warning} store={(gate) => change({ gate })} />;
+    const store = (gate: Gate, seen: object): Promise<Series> => call<Series>('PATCH', `/v1/series/${id}`, { gate }, { seen }).then(series.set);
+    return <GatePage of={s.title} back={to('series', id)} record={s} gate={s.gate} warning={warning} store={store} />;
   }
   return (
     <Library series={s}>

@@ -17,8 +17,8 @@ const without =
 
 /** Changes a list as it is now, so that what somebody else has added meanwhile stays. */
 async function edit(path: string, change: (sites: string[]) => string[]): Promise<void> {
-  const { sites } = await call<{ sites: string[] }>('GET', path);
-  await call('PUT', path, { sites: [...new Set(change(sites))] });
+  const seen = await call<{ sites: string[] }>('GET', path);
+  await call('PUT', path, { sites: [...new Set(change(seen.sites))] }, { seen });
 }
 
 /** The sites of one video. */
@@ -45,7 +45,7 @@ export function Sites({ video, may }: { video: string; may: boolean }): JSX.Elem
         }),
       );
   };
-  const reload = async (): Promise<void> => allowed.set(await call<VideoSites>('GET', path));
+  const reload = async (): Promise<void> => void allowed.set(await call<VideoSites>('GET', path));
   return <SiteList lists={allowed.data} error={allowed.error} may={may} asksForScope {...{ add, remove, reload }} />;
 }
 
@@ -61,7 +61,7 @@ export function SeriesSites({ series, may }: { series: string; may: boolean }): 
     await edit(forAllVideos, without(site));
     for (const path of await uncoveredEpisodes(series, [site])) await edit(path, without(site));
   };
-  const reload = async (): Promise<void> => allowed.set(await call('GET', forAllVideos));
+  const reload = async (): Promise<void> => void allowed.set(await call('GET', forAllVideos));
   const lists = allowed.data && { sites: [], all_videos: allowed.data.sites };
   return <SiteList lists={lists} error={allowed.error} may={may} asksForScope={false} {...{ add, remove, reload }} />;
 }

@@ -29,13 +29,13 @@ export function SitePage(): JSX.Element {
   return <Brand site={site.data} changed={site.set} />;
 }
 
-function Brand({ site, changed }: { site: Site; changed: (site: Site) => void }): JSX.Element {
+function Brand({ site, changed }: { site: Site; changed: (site: Site) => Site }): JSX.Element {
   const changes = useChanges();
   const may = useMay('videos:write');
+  const save = (what: Partial<Site>, seen: object | undefined): Promise<Site> =>
+    changes.store(() => call<Site>('PATCH', '/v1/site', what, { seen }).then(changed));
   const useText = (name: Text): Draft<string> =>
-    useAutosave(site[name] ?? '', (text) =>
-      changes.store(() => call<Site>('PATCH', '/v1/site', { [name]: text }).then(changed)),
-    );
+    useAutosave(site, site[name] ?? '', (text, seen) => save({ [name]: text }, seen));
   const name = useText('name');
   const about = useText('about');
   const accent = useText('accent');
@@ -46,12 +46,12 @@ function Brand({ site, changed }: { site: Site; changed: (site: Site) => void })
   const legalNotice = useLegal('legal_notice');
   const purchaseText = useText('purchase_email_text');
   const linkText = useText('link_email_text');
-  const sharp = useAutosave(site.sharp_thumbnails ?? false, (sharp_thumbnails) =>
-    changes.store(() => call<Site>('PATCH', '/v1/site', { sharp_thumbnails }).then(changed)),
+  const sharp = useAutosave(site, site.sharp_thumbnails ?? false, (sharp_thumbnails, seen) =>
+    save({ sharp_thumbnails }, seen),
   );
   const setLogo = (file?: File): void =>
     void changes.act(async () => {
-      await (file ? call('PUT', '/v1/site/logo', await fitLogo(file)) : call('DELETE', '/v1/site/logo'));
+      await call(file ? 'PUT' : 'DELETE', '/v1/site/logo', file && (await fitLogo(file)), { seen: site });
       changed(await call<Site>('GET', '/v1/site'));
     });
   const picked = /^#[\da-f]{6}$/i.test(accent.value) ? accent.value : (site.accent ?? usualAccent);

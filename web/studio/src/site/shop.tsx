@@ -19,9 +19,12 @@ export function ShopLink({ path, note }: { path: string; note: string }): JSX.El
   const own = isByCard ? undefined : offer.data;
   const changes = useChanges();
   const may = useMay('videos:write');
-  const save = (what: Offer): Promise<void> => changes.store(() => call<Offer>('PATCH', path, what).then(offer.set));
-  const url = useAutosave(own?.url ?? '', (text) => save({ url: text, ...(isByCard && { words: '' }) }));
-  const words = useAutosave(own?.words ?? '', (text) => save({ words: text }));
+  const save = (what: Offer, seen: object | undefined): Promise<Offer> =>
+    changes.store(() => call<Offer>('PATCH', path, what, { seen }).then(offer.set));
+  const url = useAutosave(offer.data, own?.url ?? '', (text, seen) =>
+    save({ url: text, ...(isByCard && { words: '' }) }, seen),
+  );
+  const words = useAutosave(offer.data, own?.words ?? '', (text, seen) => save({ words: text }, seen));
   return (
     <section class="panel stack" aria-labelledby="shop-title">
       <div>

@@ -82,7 +82,7 @@ export function Steps({ id }: { id: string }): JSX.Element {
   const status = statusOf(v, progress, sending);
   const choose = (gate: Gate, now: boolean): void => void act.run(async () => {
     await saveBeforePublishing();
-    await setGate(id, gate);
+    await setGate(id, gate, v);
     if (now) video.set(await publish(id));
     else go(to('video', id));
   });

@@ -13,7 +13,7 @@ import type { SectionProps } from './section';
 import { Title } from './title';
 
 export function About({ video: v, save, store }: SectionProps): JSX.Element {
-  const description = useAutosave(v.description ?? '', (text) => store(() => change(v.id, { description: text })));
+  const description = useAutosave(v, v.description ?? '', (text, seen) => store(() => change(v.id, { description: text }, seen)));
   return (
     <section class="stack">
       <Title video={v} store={store} />
@@ -33,7 +33,7 @@ function InSeries({ video: v, save }: Pick<SectionProps, 'video' | 'save'>): JSX
   const [chosen, setChosen] = useState<{ id: string; question: Omit<LossQuestion, 'does'> }>(); // but not confirmed yet
   const act = useAct();
   if (all.length === 0) return null;
-  const move = (series: string): void => void save(() => change(v.id, { series }));
+  const move = (series: string): void => void save(() => change(v.id, { series }, v));
   const choose = (id: string): void => void act.run(async () => {
     const question = await joinQuestion([v], id, all);
     setChosen(question ? { id, question } : undefined);

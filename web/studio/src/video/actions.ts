@@ -12,11 +12,11 @@ export const publish = (id: string): Promise<Video> => call('POST', `/v1/videos/
 /** Takes a video away from its viewers. The link works again after publishing. */
 export const unpublish = (id: string): Promise<Video> => call('POST', `/v1/videos/${id}:unpublish`, {});
 
-/** Sets who may watch. */
-export const setGate = (id: string, gate: Gate): Promise<Gate> => call('PUT', `/v1/videos/${id}/gate`, gate);
+/** Sets who may watch. `seen` is the video as the page shows it. */
+export const setGate = (id: string, gate: Gate, seen?: object): Promise<Gate> => call('PUT', `/v1/videos/${id}/gate`, gate, { seen });
 
 /** Changes what a video says about itself. */
-export const change = (id: string, what: Changes): Promise<Video> => call('PATCH', `/v1/videos/${id}`, what);
+export const change = (id: string, what: Changes, seen: object | undefined): Promise<Video> => call('PATCH', `/v1/videos/${id}`, what, { seen });
 
 const batchSize = 100; // videos in one request
 

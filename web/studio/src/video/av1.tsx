@@ -24,7 +24,7 @@ function note({ av1_status: status }: Video): string {
 }
 
 export function AV1({ video: v, save, busy }: SectionProps): JSX.Element {
-  const set = (av1: boolean): void => void save(() => change(v.id, { av1 }));
+  const set = (av1: boolean): void => void save(() => change(v.id, { av1 }, v));
   const byDefault = useLoad<{ av1?: boolean }>('/v1/formats').data?.av1;
   const fileToCome = !prepared(v) || !!v.replacement || isOpenShow(v);
   if (v.av1_status?.state !== 'ready') {

@@ -19,9 +19,13 @@ import '../css/captions.css';
 
 const CaptionEditor = lazy('captions', async () => (await import('../captions/editor')).CaptionEditor);
 
+interface Tracks {
+  captions: Caption[];
+}
+
 export function Captions({ video: v, save, busy }: SectionProps): JSX.Element | null {
   const path = `/v1/videos/${v.id}/captions`;
-  const list = useLoad<{ captions: Caption[] }>(path);
+  const list = useLoad<Tracks>(path);
   const settings = useTranscriptionSettings();
   const [draft, setDraft] = useState<{ file: File; track: Caption | undefined; key: number }>();
   const [edited, setEdited] = useState<Caption>();
@@ -44,8 +48,8 @@ export function Captions({ video: v, save, busy }: SectionProps): JSX.Element | 
 
   const act = (method: string, to: string, body?: Blob): Promise<boolean> =>
     save(async () => {
-      await call(method, to, body);
-      list.reload();
+      await call(method, to, body, { seen: list.data });
+      await call<Tracks>('GET', path).then(list.set, list.reload); // the next change is based on it
       return undefined;
     });
 

@@ -17,7 +17,7 @@ export function Chapters({ video: v, store }: SectionProps): JSX.Element {
   const stored = v.chapters ?? [];
   const length = duration(v);
   const valid = (all: Line[]): boolean => !problemsOf(all, length, stored).some((p) => p?.blocks);
-  const draft = useAutosave(toLines(stored), (all) => store(() => change(v.id, { chapters: toChapters(all) })), valid);
+  const draft = useAutosave(v, toLines(stored), (all, seen) => store(() => change(v.id, { chapters: toChapters(all) }, seen)), valid);
   const lines = draft.value;
   const problems = problemsOf(lines, length, stored);
   const [pasted, setPasted] = useState<string>(); // what the import begins with; undefined while it is closed
@@ -55,7 +55,7 @@ export function Chapters({ video: v, store }: SectionProps): JSX.Element {
             remove={() => replace(lines.filter((_, at) => at !== i), '[name=add]')} />
         ))}
       </ul>
-      <NotSaved draft={draft} />
+      <NotSaved draft={draft} show={(all) => all.map((l) => `${l.start} ${l.title}`).join('\n')} />
       <p class="up1 buttons">
         <button type="button" name="add" disabled={full} onClick={() => add(lines.length === 0 ? '0:00' : '')}>{t('Add a chapter')}</button>
         {!full && (

@@ -38,16 +38,16 @@ export function tracingWarning(v: Video, keeps: boolean): string {
     : t('After a day, copies of the old file cannot be traced.');
 }
 
-function useEarlierFiles(v: Video): EarlierFile[] {
+function useEarlierFiles(v: Video): { files: EarlierFile[] } {
   const hasAny = !!(v.previous?.length || v.kept?.length);
   const list = useLoad<{ files: EarlierFile[] }>(hasAny ? `/v1/videos/${v.id}/earlier_files` : null);
   useEffect(list.reload, [v.version]);
-  return (hasAny && list.data?.files) || [];
+  return (hasAny && list.data) || { files: [] };
 }
 
 /** Names the earlier file that a new file would delete. Empty if the video has room for another. */
 export function useRoomWarning(v: Video): string {
-  const f = useEarlierFiles(v).find((file) => file.deleted_by_next_change);
+  const f = useEarlierFiles(v).files.find((file) => file.deleted_by_next_change);
   if (!f) return '';
   return joined([
     t('To make room, this deletes earlier file {number} ({length}) for good.', {
@@ -60,12 +60,13 @@ export function useRoomWarning(v: Video): string {
 
 export function EarlierFiles(part: SectionProps): JSX.Element | null {
   const { video: v, save } = part;
-  const files = useEarlierFiles(v);
+  const list = useEarlierFiles(v);
+  const { files } = list;
   if (files.length === 0) return null;
 
   const until = v.previous?.at(-1)?.until;
   const toDelete = files.filter((f) => !f.kept);
-  const drop = (): void => void save(() => call<Video>('POST', `/v1/videos/${v.id}:dropPrevious`, {}));
+  const drop = (): void => void save(() => call<Video>('POST', `/v1/videos/${v.id}:dropPrevious`, {}, { seen: list }));
   const question = [
     t('Delete the old file for good? Its viewers switch to the new one, and you cannot undo the change afterwards.'),
     toDelete.some((f) => f.traced) && t('Its copies cannot be traced afterwards.'),
@@ -75,7 +76,7 @@ export function EarlierFiles(part: SectionProps): JSX.Element | null {
   return (
     <div class="stack up2">
       {files.map((f) => (
-        <Earlier key={f.file} {...part} file={f} />
+        <Earlier key={f.file} {...part} file={f} seen={list} />
       ))}
       {until && (
         <p class="note">
@@ -98,9 +99,16 @@ export function EarlierFiles(part: SectionProps): JSX.Element | null {
 
 const joined = (sentences: (string | false)[]): string => sentences.filter(Boolean).join(' ');
 
-function Earlier({ video: v, save, busy, file: f }: SectionProps & { file: EarlierFile }): JSX.Element {
+/** `seen` is the list that has the file, with its warnings. */
+function Earlier({
+  video: v,
+  save,
+  busy,
+  file: f,
+  seen,
+}: SectionProps & { file: EarlierFile; seen: object }): JSX.Element {
   const post = (verb: string, more = {}): void =>
-    void save(() => call<Video>('POST', `/v1/videos/${v.id}:${verb}`, { file: f.file, ...more }));
+    void save(() => call<Video>('POST', `/v1/videos/${v.id}:${verb}`, { file: f.file, ...more }, { seen }));
   const length = clock(f.duration_seconds);
   const name = t('Earlier file {number} ({length})', { number: f.file, length });
   const keeps = canKeep(v);

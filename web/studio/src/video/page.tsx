@@ -1,7 +1,7 @@
 // The page of one video: see it as others will, publish it, send the link, and say what it is about.
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { absent } from '../api';
+import { absent, call } from '../api';
 import { EmptyState, Skeleton, Failed, Ring } from '../ui/bits';
 import { CancelUpload } from '../upload/cancel';
 import { Continue } from '../upload/continue';
@@ -58,21 +58,23 @@ export function VideoPage({ id, part }: { id: string; part: string }): JSX.Eleme
     return <EmptyState sign="no" title={t('There is no video here')} buttons={<a class="button main" href={to('videos')}>{t('All videos')}</a>}>{t('It was deleted, or the link is not complete.')}</EmptyState>;
   }
   if (!v) return <Skeleton rows={3} />;
-  if (part === 'gate') return <VideoGatePage video={v} reload={video.reload} />;
-  return <Page key={v.id} video={v} set={video.set} reload={video.reload} />;
+  // The next change is based on the video, so a change is not done until the page has that.
+  const reload = (): Promise<unknown> => call<Video>('GET', videoPath(id)).then(video.set, video.reload);
+  if (part === 'gate') return <VideoGatePage video={v} reload={reload} />;
+  return <Page key={v.id} video={v} set={video.set} reload={reload} />;
 }
 
-function Page({ video: v, set, reload }: { video: Video; set: (v: Video) => void; reload: () => void }): JSX.Element {
+function Page({ video: v, set, reload }: { video: Video; set: (v: Video) => Video; reload: () => Promise<unknown> }): JSX.Element {
   const changes = useChanges();
   const may = useMay('videos:write');
-  const show = (now: Video | undefined): void => (now ? set(now) : reload());
+  const show = (now: Video | undefined): unknown => (now ? set(now) : reload());
   const live = isOpenShow(v);
   const playsForAll = v.gate?.public === true && !v.publish_at && !live;
   const wantsTrailer = !!v.trailer || (!playsForAll && (live || prepared(v)));
   const part: SectionProps = {
     video: v,
     save: (change) => changes.act(() => change().then(show)),
-    store: (change) => changes.store(() => change().then(show)),
+    store: (change) => changes.store(() => change().then(set)),
     busy: changes.busy,
     may,
   };

@@ -26,7 +26,7 @@ export function PosterChoice({ video: v, save, busy }: SectionProps): JSX.Elemen
   // Frames change only with the file, not with each edit of the video.
   const version = useMemo(() => v.version, [v.id, length, v.replaced?.at]);
   const send = (method: string, body?: unknown): void => void save(async () => {
-    await call(method, `/v1/videos/${v.id}/poster`, body);
+    await call(method, `/v1/videos/${v.id}/poster`, body, { seen: v });
     return undefined;
   });
   const take = (at: number): void => send('PUT', { at_seconds: at });

@@ -23,8 +23,8 @@ export function Price({ video: v, may, busy, save }: SectionProps): JSX.Element 
   const priced = (pass: Collection): void => {
     const does = (): void =>
       void save(async () => {
-        const { gate } = await call<Video>('GET', videoPath(v.id));
-        if (!admits(gate, pass)) await setGate(v.id, withPasses(gate, [pass]));
+        const now = await call<Video>('GET', videoPath(v.id));
+        if (!admits(now.gate, pass)) await setGate(v.id, withPasses(now.gate, [pass]), now);
         await reload();
         setOpen(false);
         return undefined;

@@ -11,6 +11,7 @@ import { isOpenShow, rehearses } from '../live/show';
 import { change, publish, unpublish } from './actions';
 import { Choice, type ChoiceProps } from './choice';
 import { type Video, videoPath } from '../types';
+import { useSeen } from '../saving/conflict';
 import { saveBeforePublishing, useUnsaved } from '../saving/unsaved';
 import { useAct, useLoad } from '../use';
 import { useMay } from '../signin/who';
@@ -69,8 +70,8 @@ function Planned({ video: v, save, busy, move }: SectionProps & { move: () => vo
   return (
     <>
       <p class="state"><Ring is={live ? 'in' : 'idle'} /><span>{title}</span><small>{note}</small></p>
-      {at && !isOpenShow(v) && <Announce on={!!v.announce} disabled={busy} set={(announce) => void save(() => change(v.id, { announce }))} />}
-      <Choice on={v.listed} disabled={busy} set={(listed) => void save(() => change(v.id, { listed }))} title={t('Show on the home page')}>
+      {at && !isOpenShow(v) && <Announce on={!!v.announce} disabled={busy} set={(announce) => void save(() => change(v.id, { announce }, v))} />}
+      <Choice on={v.listed} disabled={busy} set={(listed) => void save(() => change(v.id, { listed }, v))} title={t('Show on the home page')}>
         {t('Once it is published, anyone can find its title and thumbnail there. Your rule still decides who may watch.')}
       </Choice>
       {at && v.show?.state === 'live' && (
@@ -108,14 +109,16 @@ function Plan({ video: v, save, busy, done }: SectionProps & { done: () => void 
   const at = new Date(text);
   const ahead = at > new Date();
   useUnsaved(later && (!v.publish_at || text !== local(new Date(v.publish_at))));
+  const seen = useSeen(v);
   const act = useAct();
   const go = (): void => void act.run(async () => {
     if (!later) await saveBeforePublishing();
-    if (await save(() => (later ? change(v.id, { publish_at: at.toISOString(), announce }) : publish(v.id)))) done();
+    if (await save(() => (later ? change(v.id, { publish_at: at.toISOString(), announce }, seen.record) : publish(v.id)))) done();
+    seen.release();
   });
   return (
     <>
-      <fieldset>
+      <fieldset onInput={seen.hold}>
         <legend class="unseen">{t('When')}</legend>
         <label class="choice"><input type="radio" name="when" checked={!later} onChange={() => setLater(false)} /><span><b>{t('Now')}</b></span></label>
         <label class="choice"><input type="radio" name="when" checked={later} onChange={() => setLater(true)} /><span><b>{t('At a time')}</b></span></label>

@@ -8,7 +8,7 @@ import { Choose } from '../ui/files';
 import { list } from '../format';
 import { useTrailerWarning } from '../cut/opening';
 import { t } from '../lang';
-import { type Caption, duration } from '../types';
+import { type Caption, duration, type Video } from '../types';
 import { metadataOf, type Options, UploadOptions } from '../upload/options';
 import { send } from '../upload/uploads';
 import { useAct } from '../use';
@@ -19,11 +19,12 @@ import type { SectionProps } from './section';
 const sameLength = 1; // seconds, as the origin counts it
 
 /** Asks the origin where the new file goes, and sends it there. */
-async function replace(video: string, file: File, options: Options, keeps: boolean): Promise<undefined> {
+async function replace(video: Video, file: File, options: Options, keeps: boolean): Promise<undefined> {
   const made = await call<{ video: string; metadata: Record<string, string> }>(
     'POST',
-    `/v1/videos/${video}:replace?keep_previous=${keeps}`,
+    `/v1/videos/${video.id}:replace?keep_previous=${keeps}`,
     {},
+    { seen: video },
   );
   await send([file], { video: made.video, metadata: { ...made.metadata, ...metadataOf(options) } });
 }
@@ -39,7 +40,7 @@ export function ReplaceChoice({ video: v, save, busy }: SectionProps): JSX.Eleme
   const chapters = v.chapters ?? [];
   const start = (file: File): void => {
     setAsked(undefined);
-    void save(() => replace(v.id, file, options, keeps));
+    void save(() => replace(v, file, options, keeps));
   };
   const fits = (length: number): boolean => length > 0 && Math.abs(length - duration(v)) <= sameLength;
   const choose = async (file: File): Promise<void> => {

@@ -6,7 +6,7 @@ export interface SectionProps {
   /** Runs a change, shows its error or when it was saved, and shows the video that it answers with. */
   save: (change: () => Promise<Video | undefined>) => Promise<boolean>;
   /** The same for a field that saves itself and shows its own error. */
-  store: (change: () => Promise<Video>) => Promise<void>;
+  store: (change: () => Promise<Video>) => Promise<Video>;
   busy: boolean;
   /** Whether whoever is signed in may change videos. */
   may: boolean;

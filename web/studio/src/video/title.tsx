@@ -17,8 +17,9 @@ function problemOf(title: string): string {
 
 export function Title({ video: v, store }: Pick<SectionProps, 'video' | 'store'>): JSX.Element {
   const title = useAutosave(
+    v,
     v.title,
-    (text) => store(() => change(v.id, { title: text.trim() })),
+    (text, seen) => store(() => change(v.id, { title: text.trim() }, seen)),
     (text) => !problemOf(text),
   );
   const problem = problemOf(title.value);

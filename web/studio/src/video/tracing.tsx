@@ -27,7 +27,7 @@ export function Tracing({ video: v, save, busy, may }: SectionProps): JSX.Elemen
   const mayTrace = useMay('sessions:read') && mayBeMarked && prepared(v);
   const isForAll = v.gate?.public && !v.trace && !mayBeMarked && !v.viewer_overlay;
   if (isForAll || v.source?.card || !(may || mayTrace)) return null;
-  const set = (what: Parameters<typeof change>[1]): void => void save(() => change(v.id, what));
+  const set = (what: Parameters<typeof change>[1]): void => void save(() => change(v.id, what, v));
   return (
     <section aria-label={t('Leaks')}>
       <h2>{t('Leaks')}</h2>

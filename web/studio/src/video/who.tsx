@@ -23,7 +23,7 @@ export function WhoMayWatch(props: SectionProps): JSX.Element {
   const isFree = !!shared && !!v.free;
   const [arrived, setArrived] = useState(0);
   const count = useCount(v.gate && !v.gate.public && !isPaid ? v.gate : undefined, arrived);
-  const setFree = (free: boolean) => (): void => void save(() => change(v.id, { free }));
+  const setFree = (free: boolean) => (): void => void save(() => change(v.id, { free }, v));
   return (
     <section class="panel">
       <h2>{t('Who may watch')}</h2>
