@@ -14535,6 +14535,8 @@ export interface operations {
             header?: {
                 /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The `ETag` of an earlier answer about this record. The write fails with 412 if it would replace something that has changed since, or if its times refer to another file. */
+                "If-Match"?: components["parameters"]["IfMatch"];
             };
             path: {
                 video: components["schemas"]["VideoID"];
@@ -14593,6 +14595,8 @@ export interface operations {
             header?: {
                 /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+                /** @description The `ETag` of an earlier answer about this record. The write fails with 412 if it would replace something that has changed since, or if its times refer to another file. */
+                "If-Match"?: components["parameters"]["IfMatch"];
             };
             path: {
                 video: components["schemas"]["VideoID"];
@@ -14647,8 +14651,6 @@ export interface operations {
             header?: {
                 /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
                 "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
-                /** @description The `ETag` of an earlier answer about this record. The write fails with 412 if it would replace something that has changed since, or if its times refer to another file. */
-                "If-Match"?: components["parameters"]["IfMatch"];
             };
             path?: never;
             cookie?: never;
