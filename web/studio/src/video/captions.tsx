@@ -64,6 +64,7 @@ export function Captions({ video: v, save, busy }: SectionProps): JSX.Element | 
     setEdited(undefined);
     setSavedNotes(notes.map(({ line: _, ...note }) => note)); // the editor shows no lines of a file
     list.reload();
+    void save(async () => undefined); // loads the video, whose undo now has another warning
   };
 
   if (!isReady && !settings.data?.available && !edited) return null;
