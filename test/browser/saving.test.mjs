@@ -93,6 +93,8 @@ test('the audience chart follows a shorter file, and a chapter that is being typ
   const [area, panel] = await Promise.all([chart.locator('.area'), chart].map((e) => e.boundingBox()));
   assert.ok(area.x + area.width <= panel.x + panel.width, 'the chart runs out of its panel');
   await page.getByLabel('Title of chapter 1').fill('The plank');
+  await see('the video was trimmed or replaced, so check your times'); // the chapter was begun for the earlier file
+  await studio.press('Overwrite');
   await studio.goTo('Videos');
   await studio.heading('Videos').waitFor();
   assert.deepEqual((await stored()).chapters, [{ start: 0, title: 'The plank' }]);

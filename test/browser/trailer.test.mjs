@@ -85,7 +85,7 @@ step('the recording of a show is trimmed in the playing video', async (t) => {
   id = new URL(page.url()).hash.split('/')[2];
   await studio.press('Go live now');
   await studio.press('Yes, go live');
-  await page.getByText('The show starts as soon as your encoder sends.').waitFor();
+  await page.getByText('The show starts as soon as your encoder sends.', { exact: true }).waitFor();
   await startFFmpeg(t, `${server}/${key}`, ['-re', ...camera('640x360'), '-t', '20']).ended;
   await studio.press('End the show');
   await studio.press('End');
