@@ -80,7 +80,7 @@ groups:
 
   - name: test-accidents
     about: "one server's first year: wrong clocks, damaged files, restores, a twin and new addresses; PGO=off"
-    includes: [test-accidents-server, test-accidents-files, test-accidents-passes]
+    includes: [test-accidents-server, test-accidents-files, test-accidents-passes, test-accidents-deletions]
 
 suites:
   # What CI runs.
@@ -455,6 +455,14 @@ suites:
     machine: idle
     once: true
     run: go test -vet=off -count=1 -timeout 20m -v ./test/faults/accidents -run 'TestDamagedFiles|TestRestore' -seed "${SEED:-1}"
+
+  - name: test-accidents-deletions
+    about: a deleted video is restored, and a full disk recovers after one is deleted for good
+    tier: test-release
+    needs: [setup, build]
+    machine: shared
+    once: true
+    run: go test -vet=off -count=1 -timeout 20m -v ./test/faults/accidents ./test/e2e/editing -run 'AFullDisk|ADeletedVideo|ARestoredVideo'
 
   - name: test-reorg
     about: 600 random operations, 400 on ten chains at once, and 120 on 200 ms blocks with providers that lag by 10 s; two minutes

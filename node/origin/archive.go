@@ -18,7 +18,8 @@ func (r *role) buildArchive() (*archive.Archiver, *archive.Inbox, error) {
 		}
 		return gate.Storable(raw)
 	}
-	archiver, err := archive.New(archive.Config{Recipients: r.Conf.Origin.KeyRecipients, CheckTitle: api.CheckTitle, CheckGate: check}, r.store, r.keys, r.catalog)
+	archiver, err := archive.New(archive.Config{Recipients: r.Conf.Origin.KeyRecipients, CheckTitle: api.CheckTitle, CheckGate: check,
+		AwaitRemovals: r.pipeline.AwaitRemovals}, r.store, r.keys, r.catalog)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -17,14 +17,28 @@ const orphansEvery = 10 * time.Minute
 
 func isImport(id model.VideoID) bool { return strings.HasPrefix(string(id), store.ImportOwner) }
 
-// removeOrphans removes the content of videos that the catalog lacks. In a data folder that is final, so it waits until
-// a day after a hold.
+// removeOrphans finds the content of videos that the catalog lacks, before an import can add any, and removes it while the
+// node serves. In a data folder that is final, so it waits until a day after a hold.
 func (r *role) removeOrphans(ctx context.Context) error {
-	if r.history.local == nil || r.history.MayDeleteForGood() {
-		return r.pipeline.RemoveOrphans(ctx, func(model.VideoID) bool { return true })
+	match := func(model.VideoID) bool { return true }
+	if r.history.local != nil && !r.history.MayDeleteForGood() {
+		match = func(id model.VideoID) bool { return isImport(id) && r.history.Checked() }
+		r.parts.AddService("content that a hold has kept", r.removeOrphansLater)
 	}
-	r.parts.AddService("content that a hold has kept", r.removeOrphansLater)
-	return r.pipeline.RemoveOrphans(ctx, func(id model.VideoID) bool { return isImport(id) && r.history.Checked() })
+
+	remove, err := r.pipeline.FindOrphans(ctx, match)
+	if err != nil {
+		return err
+	}
+
+	r.parts.AddService("content of deleted videos", func(ctx context.Context) error {
+		if err := remove(ctx); err != nil && ctx.Err() == nil {
+			r.Log.Warn("content of deleted videos stays until the next start", zap.Error(err))
+		}
+		<-ctx.Done()
+		return nil
+	})
+	return nil
 }
 
 func (r *role) removeOrphansLater(ctx context.Context) error {
@@ -43,8 +57,12 @@ func (r *role) removeOrphansLater(ctx context.Context) error {
 		if slices.ContainsFunc(owners, isImport) { // it gives its video content before the catalog has that
 			continue
 		}
+		var remove func(context.Context) error
 		if err == nil {
-			err = r.pipeline.RemoveOrphans(ctx, func(id model.VideoID) bool { return !isImport(id) })
+			remove, err = r.pipeline.FindOrphans(ctx, func(id model.VideoID) bool { return !isImport(id) })
+		}
+		if err == nil {
+			err = remove(ctx)
 		}
 		if err == nil {
 			tick.Stop()

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/binary"
 	"encoding/json"
+	"slices"
 	"strings"
 	"time"
 
@@ -87,7 +88,11 @@ func (c *Catalog) resumeAudit() error {
 
 // Append writes all lines durably, or none. Concurrent calls share an fsync.
 func (c *Catalog) Append(ctx context.Context, lines ...Line) error {
-	return c.AppendWith(ctx, kv.Normal, lines...)
+	priority := kv.Normal
+	if slices.ContainsFunc(lines, func(l Line) bool { return l.Outcome == "done" }) {
+		priority = kv.High // a deletion works on a full disk, and must be on record
+	}
+	return c.AppendWith(ctx, priority, lines...)
 }
 
 // AppendWith is Append for lines that may use the disk's reserve.

@@ -199,7 +199,7 @@ func noVideo(id model.VideoID) error {
 // another Version than the row, with NotFound if there is no such video. ID, Creator and CreatedAt never change.
 func (c *Catalog) Put(ctx context.Context, v model.Video) (model.Video, error) {
 	const op = "origin/catalog.Put"
-	return c.replace(ctx, op, v.ID, func(old model.Video) (model.Video, error) {
+	return c.replace(ctx, op, v.ID, kv.Normal, func(old model.Video) (model.Video, error) {
 		if v.Epoch < old.Epoch {
 			return v, fault.New(op, fault.Conflict, "video %s is at epoch %d, the write has %d", v.ID, old.Epoch, v.Epoch)
 		}
@@ -211,21 +211,22 @@ func (c *Catalog) Put(ctx context.Context, v model.Video) (model.Video, error) {
 }
 
 // Claim makes the caller the owner of a video and returns the video. It increases the epoch, so that writes of previous
-// owners fail.
+// owners fail. It works on a full disk, because a deletion begins with it.
 func (c *Catalog) Claim(ctx context.Context, id model.VideoID) (model.Video, error) {
-	return c.replace(ctx, "origin/catalog.Claim", id, func(old model.Video) (model.Video, error) {
+	return c.replace(ctx, "origin/catalog.Claim", id, kv.Critical, func(old model.Video) (model.Video, error) {
 		old.Epoch++
 		return old, nil
 	})
 }
 
-func (c *Catalog) replace(ctx context.Context, op string, id model.VideoID,
+func (c *Catalog) replace(ctx context.Context, op string, id model.VideoID, priority kv.Priority,
 	next func(old model.Video) (model.Video, error),
 ) (v model.Video, err error) {
 	if err := alive(ctx, op); err != nil {
 		return v, err
 	}
 	err = c.write(func(t *kv.Txn) (*change, error) {
+		t.SetPriority(priority)
 		r, err := c.getRow(t, c.videos, id)
 		if err != nil {
 			return nil, err

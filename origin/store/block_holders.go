@@ -37,14 +37,17 @@ func (s *Store) Drop(ctx context.Context, owner model.VideoID) (deleted int, err
 	if err := checkOwner(op, owner); err != nil {
 		return 0, err
 	}
-	for {
+	// Each batch begins after the last one, because a scan is slowed down by the deleted rows that it passes.
+	for from := heldBy(owner); from != nil && !s.keeps(owner); {
 		if err := ctx.Err(); err != nil {
 			return deleted, fault.As(op, fault.Unavailable, err)
 		}
-		hashes, err := s.held(owner)
-		if err != nil || len(hashes) == 0 || s.keeps(owner) {
+
+		var hashes [][]byte
+		if hashes, from, err = s.held(owner, from); err != nil || len(hashes) == 0 {
 			return deleted, fault.Wrap(op, err)
 		}
+
 		n, err := s.release(owner, hashes)
 		deleted += n
 		s.metrics.deleted.Add(float64(n))
@@ -52,6 +55,7 @@ func (s *Store) Drop(ctx context.Context, owner model.VideoID) (deleted int, err
 			return deleted, fault.Wrap(op, err)
 		}
 	}
+	return deleted, nil
 }
 
 // Release is Drop for a single blob. It also releases blocks that the blob shares with other blobs of the same video, so
@@ -77,14 +81,18 @@ func (s *Store) Release(ctx context.Context, owner model.VideoID, b model.Blob) 
 	return fault.Wrap(op, err)
 }
 
-// held returns the first blocks of a video.
-func (s *Store) held(owner model.VideoID) (hashes [][]byte, err error) {
+// held returns some blocks of a video, beginning at a key, and the key of the next ones; nil after the last.
+func (s *Store) held(owner model.VideoID, from []byte) (hashes [][]byte, next []byte, err error) {
 	prefix := heldBy(owner)
-	err = s.backend.Scan(prefix, nil, func(key, _ []byte) (bool, error) {
-		hashes = append(hashes, append([]byte(nil), key[len(prefix):]...))
-		return len(hashes) < dropBatch, nil
+	err = s.backend.Scan(prefix, from, func(key, _ []byte) (bool, error) {
+		if len(hashes) == dropBatch {
+			next = slices.Clone(key)
+			return false, nil
+		}
+		hashes = append(hashes, slices.Clone(key[len(prefix):]))
+		return true, nil
 	})
-	return hashes, err
+	return hashes, next, err
 }
 
 func (s *Store) keeps(owner model.VideoID) bool { return s.keep != nil && s.keep(owner) }

@@ -112,6 +112,7 @@ test('a selected video without a rule is not published, and deleting it asks fir
   await studio.press('Delete');
   await page.getByText('The trash is empty').waitFor();
   assert.deepEqual((await studio.api('GET', '/v1/trash')).videos, []);
+  await studio.goTo('Videos');
   assert.deepEqual(studio.faults, []);
 });
 

@@ -7,16 +7,13 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
-	"os"
 	"path/filepath"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/netlab"
 	"github.com/streamgate/streamgate/test/harness/viewer"
@@ -99,26 +96,9 @@ func TestPagesAndPlaybackOutlastAFrozenOriginForTheGrace(t *testing.T) {
 	wait.Eventually(t, "the session continues", func(ctx context.Context) error { return c.Served(ctx, stays.URL("key/0")) })
 }
 
-// smallDisk mounts a file system of 2 GiB in memory, and returns its folder and a function that shrinks it to a given
-// free space.
-func smallDisk(t *testing.T) (dir string, leave func(free int64)) {
-	const size = 2 << 30
-	dir = t.TempDir()
-	if err := syscall.Mount("tmpfs", dir, "tmpfs", 0, fmt.Sprint("size=", size)); errors.Is(err, os.ErrPermission) {
-		t.Skip("needs root to mount a small disk")
-	} else {
-		noError(t, err)
-	}
-	t.Cleanup(func() { noError(t, syscall.Unmount(dir, 0)) })
-	return dir, func(want int64) {
-		free, err := kv.Free(dir)
-		noError(t, err, syscall.Mount("tmpfs", dir, "tmpfs", syscall.MS_REMOUNT, fmt.Sprint("size=", size-free+want)))
-	}
-}
-
 func TestOneMachineWithAFullDiskPlaysAndCutsOff(t *testing.T) {
 	slow(t)
-	disk, leave := smallDisk(t)
+	disk, leave := harness.SmallDisk(t)
 	ctx, demo := t.Context(), shared(t) // for its chain and its pass
 	d := harness.Deploy(t)
 	d.Chains = []conf.Chain{{ID: harness.ChainID, Name: "dev chain", RPC: []string{demo.RPC}, BlockTime: time.Second, Window: 96}}
@@ -134,7 +114,7 @@ func TestOneMachineWithAFullDiskPlaysAndCutsOff(t *testing.T) {
 	noError(t, err)
 	c, alice, bob := d.Viewer().Patient(), d.Login(t, n.Base, demo.alice), d.Login(t, n.Base, demo.bob)
 
-	leave(n.Config.Node.MinFreeBytes * 9 / 10)
+	noError(t, leave(n.Config.Node.MinFreeBytes * 9 / 10))
 	awaitWarning(t, c, n.Base, "disk-full")
 	if err := n.Ready(ctx); err == nil {
 		t.Error("the admin port reports a node with a full disk as ready")

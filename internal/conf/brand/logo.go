@@ -3,9 +3,14 @@ package brand
 import (
 	"bytes"
 	"encoding/xml"
+	"image"
+	_ "image/jpeg" // for DecodeConfig
+	_ "image/png"
 	"io"
 	"net/http"
 	"strings"
+
+	_ "golang.org/x/image/webp"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/net/webfile"
@@ -18,6 +23,9 @@ const (
 	SVG = "image/svg+xml"
 	// LogoPolicy is the Content-Security-Policy that stops them.
 	LogoPolicy = "default-src 'none'; style-src 'unsafe-inline'; sandbox"
+
+	// maxLogoSide limits the pixels, because every viewer's browser decodes them.
+	maxLogoSide = 4096
 
 	svgNamespace = "http://www.w3.org/2000/svg"
 )
@@ -69,6 +77,11 @@ func CheckLogo(picture []byte) error {
 	}
 	if !logo.isComplete {
 		return fault.New(op, fault.Invalid, "the logo's file is cut off or damaged: export or download it again")
+	}
+
+	size, _, _ := image.DecodeConfig(bytes.NewReader(logo.File)) // an SVG has none
+	if max(size.Width, size.Height) > maxLogoSide {
+		return fault.New(op, fault.Invalid, "the logo has %d × %d pixels, want at most %d on each side", size.Width, size.Height, maxLogoSide)
 	}
 
 	if logo.ContentType == SVG {

@@ -74,6 +74,11 @@ func TestALogoIsPublishedWithItsOrientationAndNoOtherMetadata(t *testing.T) {
 
 func TestABrokenLogoIsRefusedButStillOpensIfItIsStored(t *testing.T) {
 	broken := map[string]string{`<svg viewBox="0 0 9 9"/>`: "xmlns"}
+	var banner bytes.Buffer
+	if err := png.Encode(&banner, image.NewGray(image.Rect(0, 0, 30_000, 2))); err != nil {
+		t.Fatal(err)
+	}
+	broken[banner.String()] = "30000 × 2 pixels"
 	for _, file := range logosWithMetadata() {
 		broken[string(file[:len(file)*4/5])] = "cut off"
 	}

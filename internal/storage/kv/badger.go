@@ -1,10 +1,11 @@
 package kv
 
 import (
-	"context"
 	"errors"
 	"fmt"
-	"math"
+	"strings"
+	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/dgraph-io/badger/v4"
@@ -14,12 +15,6 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/storage/kv/inspect"
 )
-
-// gcInterval is how often Run collects garbage in the value log.
-const gcInterval = 5 * time.Minute
-
-// gcRatio is the share of garbage that a value-log file must have to be rewritten.
-const gcRatio = 0.5
 
 // A bulk database stores only tiny values with its keys, and has small tables: 30,000 keys fill
 // six. At fifteen tables, writes would stall.
@@ -32,9 +27,11 @@ const (
 type badgerEngine struct {
 	db      *badger.DB
 	witness *inspect.Witness // nil unless commits are synced
-	// mayWrite returns an error if the disk has no room for garbage collection, which writes before it
-	// frees anything.
-	mayWrite func() error
+	log     *zap.Logger
+
+	// commits is held exclusively while a prefix is dropped. Badger fails a commit meanwhile, or deadlocks with it.
+	commits sync.RWMutex
+	churn   atomic.Int64 // bytes that may have become garbage since Run has last looked
 }
 
 func openBadger(cfg Config, log *zap.Logger) (*badgerEngine, error) {
@@ -44,7 +41,7 @@ func openBadger(cfg Config, log *zap.Logger) (*badgerEngine, error) {
 		WithBlockCacheSize(cfg.CacheBytes).
 		WithMemTableSize(memtable(cfg.CommitBytes)).
 		WithValueThreshold(4 << 10).
-		WithValueLogFileSize(256 << 20).
+		WithValueLogFileSize(logFileSize(cfg.Dir)).
 		WithCompression(options.None). // most values are encrypted and do not compress
 		WithNumCompactors(2).          // the minimum; each polls for work 20 times a second
 		WithMetricsEnabled(false)
@@ -53,7 +50,7 @@ func openBadger(cfg Config, log *zap.Logger) (*badgerEngine, error) {
 	}
 	if cfg.Bulk {
 		opts = opts.WithMemTableSize(bulkTable).WithNumMemtables(2).WithValueThreshold(bulkValue).
-			WithBlockCacheSize(0).WithNumCompactors(0).WithDetectConflicts(false)
+			WithValueLogFileSize(maxLogFile).WithBlockCacheSize(0).WithNumCompactors(0).WithDetectConflicts(false)
 	}
 	if cfg.Dir == "" {
 		opts = opts.WithInMemory(true).WithValueThreshold(maxMemoryValue)
@@ -75,7 +72,7 @@ func openBadger(cfg Config, log *zap.Logger) (*badgerEngine, error) {
 		return nil, fault.As("internal/storage/kv.Open", fault.Unavailable, fmt.Errorf("folder %q: %w", cfg.Dir, err))
 	}
 
-	engine := &badgerEngine{db: db}
+	engine := &badgerEngine{db: db, log: log}
 	if cfg.Sync && cfg.Dir != "" {
 		engine.witness, err = inspect.NewWitness(cfg.Dir, db.MaxVersion())
 		if err != nil {
@@ -99,47 +96,27 @@ func (b *badgerEngine) ViewAll(fn func(Reader) error) error { return b.View(fn) 
 
 // Update implements Engine.
 func (b *badgerEngine) Update(fn func(Writer) error) error {
-	var w badgerWriter
-	err := b.db.Update(func(t *badger.Txn) error {
-		w.badgerTxn = (*badgerTxn)(t)
-		return fn(&w)
-	})
+	if b.db.IsClosed() {
+		return badger.ErrDBClosed
+	}
+
+	t := b.db.NewTransaction(true)
+	defer t.Discard()
+	w := badgerWriter{badgerTxn: (*badgerTxn)(t)}
+	if err := fn(&w); err != nil {
+		return err
+	}
+
+	b.commits.RLock()
+	defer b.commits.RUnlock()
+	err := t.Commit()
 	if errors.Is(err, badger.ErrConflict) {
 		return ErrConflict
 	}
 
 	if err == nil && w.hasWritten {
 		b.witness.Committed()
-	}
-	return err
-}
-
-// Run collects garbage in the value log.
-func (b *badgerEngine) Run(ctx context.Context) error {
-	tick := time.NewTicker(gcInterval)
-	defer tick.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-tick.C:
-			for ctx.Err() == nil && b.mayWrite() == nil && b.db.RunValueLogGC(gcRatio) == nil {
-				b.witness.Suspend()
-			}
-		}
-	}
-}
-
-// purge rewrites the tables that have keys with a prefix, and then every value-log file that has garbage.
-func (b *badgerEngine) purge(prefix []byte) error {
-	b.witness.Suspend()
-	err := b.db.DropPrefix(prefix)
-	for err == nil {
-		err = b.db.RunValueLogGC(math.SmallestNonzeroFloat64)
-	}
-
-	if errors.Is(err, badger.ErrNoRewrite) || errors.Is(err, badger.ErrGCInMemoryMode) {
-		return nil
+		b.churn.Add(w.churn)
 	}
 	return err
 }
@@ -169,6 +146,7 @@ func (t *badgerTxn) Get(key []byte) (Row, error) {
 type badgerWriter struct {
 	*badgerTxn
 	hasWritten bool // otherwise its commit gets no version
+	churn      int64
 }
 
 // Put implements Writer.
@@ -177,11 +155,13 @@ func (w *badgerWriter) Put(key, value []byte, format byte, expires time.Time) er
 	if !expires.IsZero() {
 		e.ExpiresAt = uint64(expires.Unix()) + 1 // rounded up: a nonce that expired early could be used twice
 	}
+	w.churn += int64(len(key) + len(value)) // it may replace as much
 	return w.wrote((*badger.Txn)(w.badgerTxn).SetEntry(e))
 }
 
 // Delete implements Writer.
 func (w *badgerWriter) Delete(key []byte) error {
+	w.churn += minWaste // the value may have any size
 	return w.wrote((*badger.Txn)(w.badgerTxn).Delete(key))
 }
 
@@ -234,7 +214,15 @@ func (r badgerRow) Size() int64 { return r.ValueSize() }
 // badgerLog logs Badger's messages, with info lowered to debug.
 type badgerLog struct{ log *zap.SugaredLogger }
 
-func (l badgerLog) Errorf(f string, a ...any)   { l.log.Errorf(f, a...) }
-func (l badgerLog) Warningf(f string, a ...any) { l.log.Warnf(f, a...) }
-func (l badgerLog) Infof(f string, a ...any)    { l.log.Debugf(f, a...) }
-func (l badgerLog) Debugf(f string, a ...any)   { l.log.Debugf(f, a...) }
+func (l badgerLog) Errorf(f string, a ...any) { l.log.Errorf(f, a...) }
+func (l badgerLog) Infof(f string, a ...any)  { l.log.Debugf(f, a...) }
+func (l badgerLog) Debugf(f string, a ...any) { l.log.Debugf(f, a...) }
+
+// Warningf also lowers the statistics of the block cache, which Badger repeats every minute, even while it is idle.
+func (l badgerLog) Warningf(f string, a ...any) {
+	if strings.Contains(f, "might be too small") || strings.HasPrefix(f, "Cache life expectancy") {
+		l.log.Debugf(f, a...)
+		return
+	}
+	l.log.Warnf(f, a...)
+}

@@ -104,7 +104,7 @@ func (b *Bucket) Delete(key []byte) error {
 }
 
 // Purge deletes a key, and its values from the files of an embedded database. No other key may begin with it. Other
-// writes fail meanwhile, so it is for migrations at the start.
+// calls wait meanwhile, so it is for migrations at the start.
 func (b *Bucket) Purge(key []byte) error {
 	if b.db.purge == nil {
 		return b.Delete(key)

@@ -86,7 +86,6 @@ func Open(cfg Config) (*DB, error) {
 	if err != nil {
 		return nil, err
 	}
-	opened.mayWrite = func() error { return db.checkSpace("internal/storage/kv.Run", db.reserve/deleteShare) }
 	db.engine = opened
 	db.purge = opened.purge
 	return db, nil

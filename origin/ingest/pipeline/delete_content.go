@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"os"
+	"slices"
 	"time"
 
 	"go.uber.org/zap"
@@ -37,6 +38,8 @@ func (p *Pipeline) EndUploads(ctx context.Context, id model.VideoID) error {
 // Remove removes everything that is stored for a deleted video, unless that is in the trash. A part that fails does not
 // hold up the others.
 func (p *Pipeline) Remove(ctx context.Context, v model.Video) error {
+	p.removals.RLock()
+	defer p.removals.RUnlock()
 	if p.Catalog.Has(v.ID) {
 		return nil
 	}
@@ -46,7 +49,7 @@ func (p *Pipeline) Remove(ctx context.Context, v model.Video) error {
 	return errors.Join(uploads, chunks, content)
 }
 
-// removeContent removes a deleted video's captions, viewers, keys and blobs. The blobs go last, because RemoveOrphans finds the
+// removeContent removes a deleted video's captions, viewers, keys and blobs. The blobs go last, because FindOrphans finds the
 // video by them.
 func (p *Pipeline) removeContent(ctx context.Context, id model.VideoID) (blobs int, err error) {
 	if err := errors.Join(p.Catalog.KeepTexts(ctx, id), p.Catalog.DropViewers(ctx, id), p.Keys.Drop(ctx, id)); err != nil {
@@ -106,24 +109,33 @@ func (p *Pipeline) Discard(ctx context.Context, v model.Video, beginning *model.
 	return nil
 }
 
-// RemoveOrphans removes the content of matching videos that are not in the catalog. A crash during the
-// deletion of a video leaves such content behind.
-func (p *Pipeline) RemoveOrphans(ctx context.Context, match func(model.VideoID) bool) error {
+// FindOrphans lists the matching videos that have content, but are not in the catalog. A crash during the deletion of a
+// video leaves such content behind. The caller must call remove, once, which can take long.
+func (p *Pipeline) FindOrphans(ctx context.Context, match func(model.VideoID) bool) (remove func(context.Context) error, err error) {
 	owners, err := p.Store.Owners(ctx)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	for _, id := range owners { // of all videos: Get would read their manifests, which are large
-		if !match(id) || p.Catalog.Has(id) {
-			continue
+	orphans := slices.DeleteFunc(owners, func(id model.VideoID) bool { return !match(id) || p.Catalog.Has(id) })
+
+	p.removals.RLock()
+	return func(ctx context.Context) error {
+		defer p.removals.RUnlock()
+		for _, id := range orphans {
+			dropped, err := p.removeContent(ctx, id)
+			if err != nil {
+				return err
+			}
+			p.Log.Info("removed the content of a deleted video", zap.String("video", string(id)), zap.Int("blobs", dropped))
 		}
-		dropped, err := p.removeContent(ctx, id)
-		if err != nil {
-			return err
-		}
-		p.Log.Info("removed the content of a deleted video", zap.String("video", string(id)), zap.Int("blobs", dropped))
-	}
-	return nil
+		return nil
+	}, nil
+}
+
+// AwaitRemovals waits for the removals that are under way. They would take the content of a new video with the same id.
+func (p *Pipeline) AwaitRemovals() {
+	p.removals.Lock()
+	defer p.removals.Unlock()
 }
 
 // Playable fails with Conflict if the content keys of a packaged video are missing: it was

@@ -21,6 +21,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"sync"
 
 	"go.uber.org/zap"
 
@@ -108,7 +109,10 @@ type Parts struct {
 
 // Pipeline implements actors/video's Prober, Planner, Packager and Janitor and
 // actors/transcode's Runner. It is safe for concurrent use.
-type Pipeline struct{ Parts }
+type Pipeline struct {
+	Parts
+	removals sync.RWMutex // read-locked by each removal of a deleted video's content
+}
 
 // New checks the parts and makes the folder for chunks.
 func New(p Parts) (*Pipeline, error) {
@@ -116,7 +120,7 @@ func New(p Parts) (*Pipeline, error) {
 	if p.Catalog == nil || p.Store == nil || p.Keys == nil || p.Uploads == nil || p.Prober == nil || p.Transcoder == nil || p.Sandbox == nil || p.Log == nil {
 		return nil, fault.New(op, fault.Invalid, "a field of Parts is missing")
 	}
-	return &Pipeline{p}, fault.As(op, fault.Unavailable, os.MkdirAll(p.Dir, 0o700))
+	return &Pipeline{Parts: p}, fault.As(op, fault.Unavailable, os.MkdirAll(p.Dir, 0o700))
 }
 
 // chunks returns the folder of a video's finished chunks.
@@ -191,7 +195,7 @@ func (p *Pipeline) RunChunk(ctx context.Context, id model.VideoID, plan model.Pl
 func (p *Pipeline) On(t Transcoder) *Pipeline {
 	parts := p.Parts
 	parts.Transcoder = t
-	return &Pipeline{parts}
+	return &Pipeline{Parts: parts}
 }
 
 // Pack encrypts the finished chunks of a video and stores them together with its captions and a poster. If these cannot be

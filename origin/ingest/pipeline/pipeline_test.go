@@ -158,9 +158,18 @@ func TestRemovedVideoLeavesNothingBehind(t *testing.T) {
 
 func TestOnlyContentWithoutAVideoIsAnOrphan(t *testing.T) {
 	o := &origin{owners: []model.VideoID{"a", "b"}}
-	if err := build(t, o).RemoveOrphans(t.Context(), func(model.VideoID) bool { return true }); err != nil {
-		t.Fatal(err)
+	p := build(t, o)
+	remove, err := p.FindOrphans(t.Context(), func(model.VideoID) bool { return true })
+	if err != nil || len(o.removed) > 0 {
+		t.Fatalf("finding has removed %v, %v", o.removed, err)
 	}
+
+	go func() {
+		if err := remove(t.Context()); err != nil {
+			t.Error(err)
+		}
+	}()
+	p.AwaitRemovals()
 	if want := []string{"keys of b", "content of b"}; !slices.Equal(o.removed, want) {
 		t.Errorf("removed %v, want %v", o.removed, want)
 	}

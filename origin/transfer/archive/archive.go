@@ -103,6 +103,8 @@ type Config struct {
 	Recipients []string
 	CheckTitle func(string) error
 	CheckGate  func(json.RawMessage) error
+	// AwaitRemovals returns once the content of deleted videos is gone. It may be nil.
+	AwaitRemovals func()
 }
 
 // Archiver exports and imports videos. It is safe for concurrent use.

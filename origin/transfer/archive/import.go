@@ -192,6 +192,10 @@ func (r *importer) settle(ctx context.Context, creator string) (out Imported, er
 	case r.cat.Has(m.Video):
 		return out, fault.New(op, fault.Conflict, "video %s is in the trash: restore it, or delete it permanently first", m.Video)
 	}
+	if r.cfg.AwaitRemovals != nil {
+		r.cfg.AwaitRemovals()
+	}
+
 	made := false
 	defer func() {
 		if !made { // the claim guarantees that nobody else has created a video of this id
