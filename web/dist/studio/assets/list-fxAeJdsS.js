@@ -1,1 +1,0 @@
-export{t as PassList}from"./list-BQhbmvSM.js";

@@ -1,0 +1,1 @@
+export{t as SetupPage}from"./page-DS_EwOc8.js";

@@ -1,1 +1,0 @@
-export{t as SetupPage}from"./page-DrkRVY6b.js";

@@ -1,1 +1,0 @@
-import{Bt as e,Rt as t,dt as n}from"./frame-Ba1tdgeh.js";function r(r){let i=new Map(r.filter(e=>!e.pass_name).map(e=>[`${e.chain} ${e.contract}`,e])),a=e([...i.values()]);return e=>e.pass_name??t(a.find(t=>t&&t.chain===e.chain&&n(t.address,e.contract)),e.contract)}export{r as t};
