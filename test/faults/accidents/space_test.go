@@ -27,7 +27,7 @@ func TestAFullDiskRecoversAfterAVideoIsDeletedForGood(t *testing.T) {
 	must(t, d.Start(ctx))
 
 	file := filepath.Join(t.TempDir(), "noise.mp4")
-	noise := "testsrc2=size=1280x720:duration=40,noise=alls=60:allf=t"
+	noise := "testsrc2=size=1280x720:duration=30,noise=alls=60:allf=t"
 	must(t, harness.FFmpeg(ctx, "-f", "lavfi", "-i", noise, "-preset", "ultrafast", "-b:v", "8M", file))
 	film, err := d.Publish(ctx, file, "Noise", []byte(model.PublicGate))
 	must(t, err)
