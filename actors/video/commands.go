@@ -142,8 +142,9 @@ func published(v model.Video, wish bool) (*model.Video, error) {
 	if v.Publish == wish && v.PublishAt.IsZero() && !startsShow {
 		return nil, nil
 	}
-	// Cancelling the start time must not start the recording of a rehearsal.
-	v.SetRehearse(!wish && v.Rehearses())
+	// Neither cancelling the start time nor opening a draft's waiting room may broadcast a rehearsal.
+	isDraft := !v.Publish && v.PublishAt.IsZero()
+	v.SetRehearse((!wish || isDraft) && v.Rehearses())
 	v.Publish, v.PublishAt, v.Announce = wish, time.Time{}, v.Announce && wish
 	if !wish && v.State == model.Published {
 		v.State = model.Packaged

@@ -7,6 +7,8 @@ import (
 	"errors"
 	"time"
 
+	"go.uber.org/zap"
+
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/media/videometa"
 	"github.com/streamgate/streamgate/internal/model"
@@ -38,7 +40,11 @@ func (v videos) Create(ctx context.Context, n model.Video) (model.Video, error) 
 }
 
 func (v videos) Get(ctx context.Context, id model.VideoID) (model.Video, error) {
-	return v.linked(v.catalog.Get(ctx, id))
+	found, err := v.catalog.Get(ctx, id)
+	if err != nil && fault.KindOf(err) == fault.NotFound && v.catalog.Has(id) {
+		err = fault.New("node/origin.Get", fault.NotFound, "video %s is in the trash: restore it first", id)
+	}
+	return v.linked(found, err)
 }
 
 func (v videos) List(ctx context.Context, q catalog.ListQuery) (catalog.Page, error) {
@@ -239,6 +245,12 @@ func (v videos) Restore(ctx context.Context, id model.VideoID) (model.Video, err
 	for _, trailer := range trailers {
 		if _, err := v.role.videos.Restore(ctx, trailer); err != nil {
 			return restored, err
+		}
+	}
+
+	if restored.Show != nil && !restored.Show.Open() { // its deletion may have given up the transcoding of its recording
+		if err := v.shows.Transcode(ctx, id); err != nil {
+			v.Log.Warn("restored recording stays as it was sent", zap.String("video", string(id)), zap.Error(err))
 		}
 	}
 

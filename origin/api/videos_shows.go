@@ -8,6 +8,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/etag"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/rest"
@@ -85,7 +86,12 @@ func (s *Server) startShow(w http.ResponseWriter, r *http.Request) error {
 		if !status.Open() {
 			return status, fault.New("origin/api.startShow", fault.Conflict, "show %s has ended: create another", id)
 		}
-		if _, err := s.Videos.SetPublish(ctx, id, true); err != nil {
+
+		v, err := s.Videos.SetPublish(ctx, id, true)
+		if err == nil && v.Rehearses() { // it was a draft, so that has only opened its waiting room
+			_, err = s.Videos.SetPublish(etag.Without(ctx), id, true)
+		}
+		if err != nil {
 			return status, err
 		}
 		return s.readShow(ctx, id, "")

@@ -57,8 +57,8 @@ func (s *Server) restoreVideo(w http.ResponseWriter, r *http.Request) error {
 // listTrash answers GET /v1/trash, with the latest deletion first.
 func (s *Server) listTrash(w http.ResponseWriter, r *http.Request) error {
 	all := s.Videos.Trash()
-	for i := range all {
-		all[i].Offer = nil // the list of grants has it
+	for i, d := range all { // the other fields are the catalog's own
+		all[i] = catalog.Deleted{ID: d.ID, Title: d.Title, DeletedAt: d.DeletedAt, ExpiresAt: d.ExpiresAt, TrailerOf: d.TrailerOf}
 	}
 	return rest.ListOf(w, r, "videos", all, func(d catalog.Deleted) string {
 		return fmt.Sprintf("%020d%s", math.MaxInt64-d.DeletedAt.UnixMicro(), d.ID)

@@ -86,7 +86,9 @@ func (c *Catalog) putEvent(t *kv.Txn, v model.Video, what model.EventType, at ti
 	if err != nil {
 		return err
 	}
-	e := model.Event{Type: what, Time: at, Video: v.ID, Title: v.Title, Data: raw, Key: fmt.Sprintf("%s/%020d/%s", v.ID, v.Version, what)}
+	// The time tells a video from a deleted one whose id it has taken in an import.
+	key := fmt.Sprintf("%s/%020d/%s/%d", v.ID, v.Version, what, v.CreatedAt.UnixNano())
+	e := model.Event{Type: what, Time: at, Video: v.ID, Title: v.Title, Data: raw, Key: key}
 	if raw, err = json.Marshal(e); err != nil {
 		return err
 	}

@@ -23,9 +23,13 @@ func (c *Catalog) PutSeries(ctx context.Context, s model.Series) (model.Series, 
 		}
 		s.CreatedAt = s.UpdatedAt
 	}
-	return s, fault.Wrap(op, c.write(func(t *kv.Txn) (*change, error) {
+	err := c.write(func(t *kv.Txn) (*change, error) {
 		return pagesChanged(), rewrite(t, c.series, string(s.ID), s)
-	}, func() { c.index.putSeries(s.ID, s.Gate) }))
+	}, func() { c.index.putSeries(s.ID, s.Gate) })
+	if err != nil {
+		return s, fault.Wrap(op, err)
+	}
+	return s, fault.Wrap(op, c.passGateToTrash(s))
 }
 
 // pagesChanged is the feed entry that makes edges drop the series and the storefront that they have cached.

@@ -1,6 +1,7 @@
 package catalog
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"maps"
@@ -21,13 +22,16 @@ const trashKeep = 30 * 24 * time.Hour
 
 // Deleted is a video in the trash.
 type Deleted struct {
-	ID        model.VideoID `json:"id"`
-	Title     string        `json:"title"`
-	DeletedAt time.Time     `json:"deleted_at"`
-	ExpiresAt time.Time     `json:"expires_at"`
-	TrailerOf model.VideoID `json:"trailer_of,omitempty"`
-	// Offer replaces that in the row, because a payee can be revoked meanwhile.
-	Offer *model.Offer `json:"offer,omitempty"`
+	ID        model.VideoID  `json:"id"`
+	Title     string         `json:"title"`
+	DeletedAt time.Time      `json:"deleted_at"`
+	ExpiresAt time.Time      `json:"expires_at"`
+	TrailerOf model.VideoID  `json:"trailer_of,omitempty"`
+	Series    model.SeriesID `json:"series,omitempty"`
+
+	// These replace what the row has, because a payee can be revoked and a series' gate narrowed meanwhile.
+	Offer      *model.Offer    `json:"offer,omitempty"`
+	SeriesGate json.RawMessage `json:"series_gate,omitempty"` // empty while it has not changed
 }
 
 type trash struct {
@@ -120,7 +124,8 @@ func (c *Catalog) MoveToTrash(ctx context.Context, id model.VideoID, epoch uint6
 			return nil, err
 		}
 
-		d = Deleted{ID: id, Title: r.Title, DeletedAt: now, ExpiresAt: now.Add(trashKeep), TrailerOf: r.TrailerOf, Offer: r.Offer}
+		d = Deleted{ID: id, Title: r.Title, DeletedAt: now, ExpiresAt: now.Add(trashKeep),
+			TrailerOf: r.TrailerOf, Series: r.Series, Offer: r.Offer}
 		if err := c.trash.put(t, d); err != nil {
 			return nil, err
 		}
@@ -157,6 +162,9 @@ func (c *Catalog) RestoreFromTrash(ctx context.Context, id model.VideoID) (v mod
 
 		v = asDraft(r.Video)
 		v.Offer = d.Offer
+		if len(d.SeriesGate) > 0 && !v.IsFree() {
+			v.Gate = d.SeriesGate
+		}
 		v.Version += 2 // the deletion has taken one
 		v.UpdatedAt = c.cfg.Now().UTC().Round(0)
 		v.Playable = playable(v)
@@ -214,15 +222,34 @@ func (c *Catalog) Stored(ctx context.Context, id model.VideoID) (model.Video, er
 	return asDraft(r.Video), fault.Wrap("origin/catalog.Stored", err)
 }
 
+// passGateToTrash gives the deleted videos of a series its gate, which they keep if the series loses it or is deleted.
+func (c *Catalog) passGateToTrash(s model.Series) error {
+	for _, d := range c.Trash() {
+		if d.Series != s.ID || len(s.Gate) == 0 || bytes.Equal(d.SeriesGate, s.Gate) {
+			continue
+		}
+
+		err := c.editDeleted(d.ID, func(d *Deleted) { d.SeriesGate = s.Gate })
+		if err != nil && fault.KindOf(err) != fault.NotFound {
+			return err
+		}
+	}
+	return nil
+}
+
 // SetDeletedOffer replaces the offer of a video in the trash. It fails with NotFound if it is not there.
 func (c *Catalog) SetDeletedOffer(id model.VideoID, offer *model.Offer) error {
+	return c.editDeleted(id, func(d *Deleted) { d.Offer = offer })
+}
+
+func (c *Catalog) editDeleted(id model.VideoID, edit func(*Deleted)) error {
 	var d Deleted
 	err := c.write(func(t *kv.Txn) (_ *change, err error) {
 		if d, err = c.trash.find(id); err != nil {
 			return nil, err
 		}
-		d.Offer = offer
+		edit(&d)
 		return nil, c.trash.put(t, d)
 	}, func() { c.trash.note(id, &d) })
-	return fault.Wrap("origin/catalog.SetDeletedOffer", err)
+	return fault.Wrap("origin/catalog.editDeleted", err)
 }

@@ -2,6 +2,8 @@
 package trash
 
 import (
+	"fmt"
+
 	"github.com/spf13/cobra"
 
 	"github.com/streamgate/streamgate/internal/cli/kit"
@@ -27,7 +29,11 @@ func DeleteCmd(api *kit.API) *cobra.Command {
 		}
 
 		return confirm.Run(cmd.Context(), shop.Change{Action: "delete", Videos: args}, note, func() error {
-			return api.CallAndPrint(cmd.Context(), "DELETE", path)
+			err := api.CallAndPrint(cmd.Context(), "DELETE", path)
+			if err == nil && !*permanently && confirm.IsWanted() {
+				fmt.Fprintln(confirm.Err(), "Moved to the trash. For 30 days, this brings it back: streamgate video restore", kit.Printable(args[0]))
+			}
+			return err
 		})
 	}
 	return cmd

@@ -108,8 +108,8 @@ func (s *Shows) explainKey(key string) {
 	case s.showWithKey(k.Hash) != nil:
 		s.noteRefusal(k.Shows, "another show took over the stream key while the encoder connected: start it again")
 	case !s.anyExists([]model.VideoID{k.latestShow()}):
-		s.noteRefusal(k.Shows, "the show that took over the stream key was deleted: "+
-			"schedule the next show with the same key")
+		s.noteRefusal(k.Shows, "the show that has the stream key was deleted: "+
+			"schedule the next show with the same key, or restore the show and reset its key")
 	default:
 		s.noteRefusal(k.Shows, "the show has ended: stop the encoder, or schedule the next show with the same key")
 	}

@@ -15,7 +15,7 @@
 //   - It is not in the content store. Its segments are in an unnamed file, and its keys derive from a secret in memory.
 //     Backups, migration, gateways and the check for an older database need no exception, and a crash leaves nothing
 //     behind. The price: a rehearsal does not test the bucket.
-//   - Publishing starts the show. The start time, "live start" and "video publish" are one change in the catalog, which the
+//   - The start time, "live start" and "video publish" of a show that is no draft are one change in the catalog, which the
 //     encoder's connection reads at each key frame. It then goes on as if it had just connected.
 //   - A frame counts by when it was sent. After a stall, an uplink delivers old frames late. The origin estimates their
 //     age from their timestamps, up to a minute.

@@ -19,9 +19,13 @@ func (s *Shows) Status(v model.Video) model.ShowStatus {
 	out := model.ShowStatus{ID: v.ID, Title: v.Title, Show: *v.Show, WatchURL: v.WatchURL}
 	out.Refusal, _ = s.refusals.Peek(v.ID)
 	sh := s.find(v.ID)
-	if sh == nil || !v.Show.Open() {
+	if !v.Show.Open() {
 		return out
 	}
+	if sh == nil { // it comes from the trash, which has ended its record
+		sh = s.newShow(v.ID, record{})
+	}
+
 	limit := s.pauseLimit(v.Show)
 	out.PublishAt = v.PublishAt
 	out.Seconds = sh.current().Manifest.Duration.Seconds()

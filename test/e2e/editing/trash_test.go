@@ -78,15 +78,18 @@ func TestARestoredVideoFinishesItsWorkAndFollowsItsSeries(t *testing.T) {
 	s.await("the lesson is packaged", lesson, func(v model.Video) bool { return v.State == model.Packaged })
 
 	s.video("delete", lesson)
+	s.refuses("is in the trash", "show", lesson)
+	other := "0x" + strings.Repeat("2", 40)
+	s.call(http.MethodPatch, "/v1/series/"+series.ID, map[string]any{"gate": map[string][]string{"allow": {other}}}, nil)
 	s.call(http.MethodDelete, "/v1/series/"+series.ID, nil, nil)
 	s.video("restore", lesson)
-	if v := s.get(lesson); v.Series != "" {
-		t.Errorf("it is in the deleted series %s", v.Series)
+	if v := s.get(lesson); v.Series != "" || !strings.Contains(string(v.Gate), other) {
+		t.Errorf("it is in the series %q, and has the gate %s", v.Series, v.Gate)
 	}
 
-	other := s.publish(harness.TinyFilm(t), model.PublicGate)
+	kept := s.publish(harness.TinyFilm(t), model.PublicGate)
 	s.video("delete", lesson)
 	s.video("empty-trash")
 	s.refuses("in the trash", "restore", lesson)
-	s.playlist(other)
+	s.playlist(kept)
 }

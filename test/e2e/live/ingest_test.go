@@ -70,6 +70,7 @@ func TestOnlyASilentEncoderIsReplaced(t *testing.T) {
 	if p := s.decode(s.open("").HLS); restored.Show.State != model.ShowEnded || p.pictures < 50 {
 		t.Errorf("the restored show %+v has the recording %+v", restored.Show, p)
 	}
+	s.transcoded()
 }
 
 func TestAShowEndsIfItsEncoderStaysAway(t *testing.T) {

@@ -268,6 +268,22 @@ func TestCancellingTheStartTimeKeepsTheRehearsalOutOfTheRecording(t *testing.T) 
 	s.endsWithoutRehearsal()
 }
 
+func TestARestoredShowRehearsesUntilItIsStarted(t *testing.T) {
+	s := newStage(t).create("--publish-at", tomorrow())
+	id := string(s.show.ID)
+	s.run("video", "delete", id)
+	s.run("video", "restore", id)
+	s.run("video", "publish", id)
+	if !s.live("show").Rehearse {
+		t.Error("publishing has ended the rehearsal")
+	}
+
+	s.run("video", "unpublish", id)
+	if s.live("start").Rehearse {
+		t.Error("starting a draft has not ended its rehearsal")
+	}
+}
+
 func TestAnUnpublishedShowWithoutAStartTimeIsRecorded(t *testing.T) {
 	s := newStage(t)
 	s.run("video", "unpublish", string(s.show.ID))

@@ -2251,7 +2251,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** End the rehearsal now, as publishing the video does. A connected encoder goes live with its next key frame */
+        /** End the rehearsal now, and publish the video. A connected encoder goes live with its next key frame */
         post: operations["startShow"];
         delete?: never;
         options?: never;

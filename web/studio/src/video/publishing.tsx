@@ -127,7 +127,7 @@ function Plan({ video: v, save, busy, done }: SectionProps & { done: () => void 
       </fieldset>
       {later && v.publish_at && at > new Date(v.publish_at) && <PostponeNote video={v.id} />}
       {later && !isOpenShow(v) && <Announce on={announce} disabled={busy} set={setAnnounce} />}
-      {!later && rehearses(v) && (
+      {!later && rehearses(v) && (v.publish || v.publish_at) && (
         <p class="note">{t('Publishing ends the rehearsal: viewers get what your encoder sends.')}</p>
       )}
       {!v.gate && <p class="note">{t('First say who may watch.')}</p>}

@@ -1,1 +1,0 @@
-export{t as PassList}from"./list-DqzYE34Q.js";

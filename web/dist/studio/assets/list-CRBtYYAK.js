@@ -1,0 +1,1 @@
+export{t as PassList}from"./list-BufK0LZx.js";

@@ -1,1 +1,0 @@
-export{t as SetupPage}from"./page-DS_EwOc8.js";

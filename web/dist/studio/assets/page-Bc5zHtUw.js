@@ -1,1 +1,0 @@
-export{t as CustomerPage}from"./page-BqBab9aI.js";

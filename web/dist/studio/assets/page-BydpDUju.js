@@ -1,0 +1,1 @@
+export{t as SetupPage}from"./page-6geW6tYH.js";

@@ -1,0 +1,1 @@
+import{Bt as e,Ht as t,pt as n}from"./frame-DpzIp2ED.js";function r(r){let i=new Map(r.filter(e=>!e.pass_name).map(e=>[`${e.chain} ${e.contract}`,e])),a=t([...i.values()]);return t=>t.pass_name??e(a.find(e=>e&&e.chain===t.chain&&n(e.address,t.contract)),t.contract)}export{r as t};
