@@ -98,6 +98,9 @@ export class Comparison {
       else this.compare(at, type, this.checker.getTypeOfSymbol(today), request.test(at) ? WRITE : use);
     }
 
+    // This one only names types. Each operation that uses one says whether it is required.
+    if (path === 'components.parameters') return;
+
     for (const member of added.values()) {
       if (use === WRITE && !isOptional(member)) this.#note(`${path}.${member.name}`, 'is new and required');
     }
