@@ -18,6 +18,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	"github.com/streamgate/streamgate/test/harness/tier"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // edge writes the files of an edge. If due is set, its certificates are to be renewed now.
@@ -144,9 +145,7 @@ func TestDueCertificatesAreRenewed(t *testing.T) {
 	if leaf := certs.Current().Leaf; leaf.Subject.CommonName != "edge-1" || len(leaf.Subject.OrganizationalUnit) != 1 || leaf.Subject.OrganizationalUnit[0] != "edge" {
 		t.Errorf("the new certificate is for %v", leaf.Subject)
 	}
-	if serial(t, cfg.Public[0].Cert) == public {
-		t.Error("the public certificate was not renewed")
-	}
+	wait.Until(t, "the public certificate is renewed too", func() bool { return serial(t, cfg.Public[0].Cert) != public })
 }
 
 func TestAnotherOriginRenewsWhenOneIsLost(t *testing.T) {

@@ -47,9 +47,13 @@ func TestTheSpaceOfDeletedValuesReturnsWithoutFurtherWrites(t *testing.T) {
 		}
 	})
 	r := reclaimer{badgerEngine: db.engine.(*badgerEngine)}
-	_, err = r.look(t.Context())
+	err = r.compact(t.Context())
 	close(done)
 	writer.Wait()
+	must(err)
+
+	// Badger's collection reads its newest version without a lock, which the race detector reports beside a writer.
+	_, err = r.look(t.Context())
 	must(err)
 
 	if used, _ := spaceOf(cfg.Dir, "*.vlog"); used > 40<<20 {
