@@ -114,7 +114,7 @@ func TestOneMachineWithAFullDiskPlaysAndCutsOff(t *testing.T) {
 	noError(t, err)
 	c, alice, bob := d.Viewer().Patient(), d.Login(t, n.Base, demo.alice), d.Login(t, n.Base, demo.bob)
 
-	noError(t, leave(n.Config.Node.MinFreeBytes * 9 / 10))
+	noError(t, leave(n.Config.Node.MinFreeBytes*9/10))
 	awaitWarning(t, c, n.Base, "disk-full")
 	if err := n.Ready(ctx); err == nil {
 		t.Error("the admin port reports a node with a full disk as ready")

@@ -94,7 +94,7 @@ func (w *world) deleteAs(by *grant, v *video) *step {
 	if want.ok() {
 		v.delete()
 	}
-	return change(by, v, want, "DELETE", "", nil, "deletes "+v.name)
+	return change(by, v, want, "DELETE", "?permanently=true", nil, "deletes "+v.name)
 }
 
 func (w *world) replace() *step {
