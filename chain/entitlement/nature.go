@@ -1,7 +1,6 @@
 package entitlement
 
 import (
-	"cmp"
 	"context"
 	"math/big"
 	"slices"
@@ -94,11 +93,14 @@ func (d *Decider) TokensExpire(ctx context.Context, chain model.ChainID, contrac
 		calls = append(calls, rpc.Call{Block: w.View().Head.Hash, To: contract, Data: []byte(data)})
 	}
 	results, err := w.ReadApart(ctx, calls)
-	for _, r := range results {
-		err = cmp.Or(err, r.Err)
-	}
 	if err != nil {
 		return false, fault.As(op, fault.Stale, err)
+	}
+
+	for _, r := range results {
+		if r.Err != nil {
+			return false, fault.As(op, fault.Stale, r.Err)
+		}
 	}
 
 	n := natureFrom(func(call string) rpc.Result { return firstWord(results[slices.Index(probes, call)]) }, contract)

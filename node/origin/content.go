@@ -63,7 +63,8 @@ func bucketTrouble(err error) []health.Reason {
 	}
 	if errors.Is(err, objects.ErrFull) { // reads work, so the origin stays in service
 		return []health.Reason{{Code: "bucket-full", Warning: true, Says: fault.Detail(err),
-			Fix: "Empty the trash (streamgate video empty-trash), or raise the quota of origin.content.url at its provider. Published videos still play; uploads fail until then"}}
+			Fix: "Empty the trash (streamgate video empty-trash), or raise the quota of origin.content.url at its provider. " +
+				"Published videos still play; uploads fail until then"}}
 	}
 	return []health.Reason{{Code: "bucket-failing", Says: fault.Detail(err),
 		Fix: "Check the server of origin.content.url and the network path to it. Viewers can still watch what edges have cached; the node recovers on its own"}}
